@@ -1,4 +1,4 @@
-// The built-in clients for AMQP and ZooKeeper, against real servers. The servers' own answers count the values.
+// The built-in clients for AMQP, NATS and ZooKeeper, against real servers. The servers' own answers count the values.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -104,6 +104,37 @@ it(
         historyOf(workloadAs('ann:sesame', 'mall'), 'NOT_ALLOWED'),
       ],
     });
+  },
+  TIME_MS,
+);
+
+it.each([
+  ['none', /✓ no-lost-writes of values: .*the final reads of host1, host2, host3 agreed/],
+  ['*.blk', /✗ no-lost-writes of values: lost write: the final read on host1 lacks/],
+])(
+  'reads the replica of each NATS server, with the damaged files %s',
+  async (damaged, verdict) => {
+    const hosts = ['host1', 'host2', 'host3'];
+    const routes = hosts.map((host) => `"nats://${host}:6222"`).join();
+    const files = {
+      'nats.conf': `jetstream { store_dir: /data, sync_interval: always }\ncluster { name: lab, port: 6222, routes: [${routes}] }`,
+    };
+    const path = `/data/jetstream/*/streams/*/msgs/${damaged}`;
+    const steps = [
+      ...hosts.map((host, place) => ({
+        [host]: `docker run -d --name n${place + 1} --network host -v data:/data -v /nats.conf:/nats.conf --entrypoint nats-server test/nats-2.10 -n ${host} -c /nats.conf`,
+      })),
+      { wait: '5s' },
+      { workload: workloadOf('nats://$target', { to: hosts, for: '6s', rate: '10/s', recover: '10s', settle: '2s' }) },
+      { wait: '4s' },
+      { fault: { restart: 'n1', for: '2s' } },
+      { wait: '4s' },
+      { fault: { kill: 'n1', bitflip: 'n1', path, bits: 3, restore: true, for: '1s' } },
+    ];
+    const file = join(folder, 'nats.yaml');
+    writeFileSync(file, JSON.stringify({ hosts: 3, images: 'real', files, steps }));
+    const environment = { NETREEL_IMAGE_STORE: await testImageStore('nats-2.10') };
+    expect((await netreel(['run', file], { home: join(folder, 'home'), environment })).stdout).toMatch(verdict);
   },
   TIME_MS,
 );

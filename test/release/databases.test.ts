@@ -105,6 +105,41 @@ it(
   TIME_MS,
 );
 
+it(
+  'PostgreSQL as process 1 survives its own clients, and its unreplicated commits are unknown',
+  async () => {
+    const psql = 'psql -h db -U postgres';
+    const cancel = `${psql} -c "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'"`;
+    const hurried = {
+      ...SHORT,
+      from: 'db',
+      clients: 1,
+      rate: '4/s',
+      session: `A=b ${psql}; true`,
+      read: SET.read,
+      timeout: '200ms',
+    };
+    const waiting = { ...SHORT, add: 'insert into t values ($value)', read: 'select 0', clients: 1 };
+    const checks = await checksOf(
+      'postgres',
+      [
+        onServer(`${psql} -c 'create unlogged table s (v int); create table t (v int)'`),
+        onServer(`${psql} -c 'alter system set synchronous_standby_names = absent' -c 'select pg_reload_conf()'`),
+        { host1: `docker exec -d box sh -c 'for i in $(seq 12); do sleep 0.4; "$@"; done' sh ${cancel}` },
+      ],
+      [
+        // A crash of the server would empty the unlogged table.
+        { ...hurried, add: `${SET.add}; select pg_sleep(9) where $value = 2` },
+        { ...waiting, session: psql },
+        { ...waiting, session: 'postgres://db' },
+      ],
+    );
+    const unreplicated = expect.stringMatching(/^nothing succeeded.*wait for synchronous replication/);
+    expect(verdictsOf(checks)).toEqual([true, unreplicated, unreplicated]);
+  },
+  TIME_MS,
+);
+
 it.each([
   ['mariadb', 'mariadb'],
   ['mysql', 'mysql'],

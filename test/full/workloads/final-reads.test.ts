@@ -13,7 +13,7 @@ const workload = (keys = {}) => ({ workload: { name: 'w', from: 'box', for: '2s'
 
 const scenarioOf = (...steps: object[]) =>
   JSON.stringify({
-    hosts: 1,
+    hosts: steps.some((step) => 'host2' in step) ? 2 : 1,
     steps: [
       { host1: 'docker network create net' },
       { host1: 'docker run -d --name db --network net -p 6379:6379 redis:7 redis-server --save ""' },
@@ -92,6 +92,12 @@ it('names a fault that has not ended, but not one whose count is spent', async (
     [],
     [expect.stringMatching(/^a fault had not ended by the final reads: .*1ms/)],
   ]);
+});
+
+it('names a fault whose count only one host has spent', async () => {
+  const drops = { fault: { drop: 2, protocol: 'icmp' } };
+  const { caveats } = await verdictOf(workload(), drops, { host2: 'ping -c 2 -W 1 host1; true' });
+  expect(caveats).toEqual([expect.stringMatching(/^a fault had not ended by the final reads/)]);
 });
 
 it('waits five minutes for a fault with a count that does not strike, and names it', async () => {

@@ -75,6 +75,16 @@ describe('a session', () => {
     expect(work.map(({ reason }) => reason)).toContain('No answer in time');
   });
 
+  it('ends with the end of its input', async () => {
+    const { results } = await run(
+      ...redis(),
+      workload({ ...SET, session: `${SET.session}; ${SET.session} incr exits` }),
+      { wait: '3s' },
+      { host1: 'docker exec db redis-cli get exits' },
+    );
+    expect(results.map(({ stdout }) => stdout)).toContain('5\n');
+  });
+
   it('takes no error reply for a success', async () => {
     const { failures } = await run(...redis(), workload({ ...SET, add: 'sadd $value', recover: '1s' }));
     expect(failures).toEqual([expect.stringMatching(/^nothing succeeded: .*ERR wrong number of arguments/)]);
@@ -149,6 +159,19 @@ describe('transactions', () => {
     expect((await run(...redis(), workload(keys))).failures).toEqual([]);
   });
 
+  it('fail if none with a read commits', async () => {
+    const transactions = {
+      begin: 'touch /tmp/$$',
+      append: 'echo redis-cli -h db rpush $key $value >> /tmp/$$',
+      read: '[ ! -e /tmp/$$ ] || echo refused >&2; redis-cli -h db lrange $key 0 -1',
+      commit: '. /tmp/$$; rm /tmp/$$',
+    };
+    const keys = { session: { run: 'sh', echo: 'echo $mark' }, transactions, clients: 1, rate: '10/s' };
+    expect((await run(...redis(), workload(keys))).failures).toEqual([
+      expect.stringContaining('no transaction with a read has committed; the first ended with: refused'),
+    ]);
+  });
+
   it('fail if they are not isolated, and one client proves nothing', async () => {
     const bare = { session: SET.session, transactions: { ...LISTS, begin: 'ping', commit: 'ping' } };
     expect((await run(...redis(), workload(bare))).failures).toEqual([
@@ -173,9 +196,20 @@ it("PostgreSQL takes the built-in client's password, and lines to psql", async (
       { name: 'lists', transactions: { client: url('p%40%C3%9F%2Fw'), isolation: 'SERIALIZABLE' } },
       { name: 'wrong', transactions: { client: url('guess') } },
       { name: 'psql', session: "PGPASSWORD='p@ß/w' psql -h db -U postgres", ...set },
+      {
+        name: 'open',
+        session: url('p%40%C3%9F%2Fw').replace('@db', '@box,db?target_session_attrs=read-write'),
+        add: `begin; ${set.add}`,
+        read: set.read,
+      },
     ].flatMap((keys) => [workload({ ...small, ...keys }), { wait: '2s' }]),
   );
-  expect(failures).toEqual([expect.stringMatching(/^no setup: .*FATAL 28P01: password authentication failed/)]);
-  const outcomes = histories.flatMap(({ operations }) => operations.filter(({ client }) => client === 1));
+  expect(failures).toEqual([
+    expect.stringMatching(/^no setup: .*FATAL 28P01: password authentication failed/),
+    expect.stringMatching(/^nothing succeeded: .*transaction is still open/),
+  ]);
+  const outcomes = histories
+    .filter(({ name }) => name !== 'open')
+    .flatMap(({ operations }) => operations.filter(({ client }) => client === 1));
   expect(outcomes.map(({ outcome }) => outcome)).toEqual(Array(20).fill('ok'));
 });

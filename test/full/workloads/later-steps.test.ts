@@ -1,9 +1,8 @@
 // What follows a workload's clients. One table of cases runs as scenarios and through the library, with equal verdicts.
 
-import { evaluateSteps, runEmbedded } from '@netreel/lab';
 import { startLab } from '@netreel/library';
-import { readScenario } from '@netreel/scenario';
 import { temporaryFolder } from '../../support/command.js';
+import { PASSES, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js';
 
 const home = temporaryFolder();
 beforeAll(() => {
@@ -21,7 +20,15 @@ const CRASH = [{ fault: { kill: 'db', for: '1s', restore: true } }, wait(3)];
 const HICCUP = { fault: { delay: '1ms', container: 'db', for: '1s' } };
 const inBackground = (line) => ({ host1: `docker exec -d box sh -c '${line}'` });
 
-const [PASSES, LOST] = ['passes', 'lost write'];
+const LOST = 'lost write';
+/** Two names of one server, of which `db` takes the first write. */
+const GROUP = {
+  to: ['db', 'db.net'],
+  group: { name: 'store', members: ['db', 'box'] },
+  add: 'redis-cli -h $target sadd s $value',
+  read: 'redis-cli -h $target smembers s',
+  leader: 'test $target = db',
+};
 
 /** A name, the steps, and the verdicts with a durable Redis and with one that forgets at each restart. */
 const CASES = [
@@ -50,39 +57,21 @@ const CASES = [
   ['a clean-up between two workloads', [set(), wait(20), redis('flushall'), set({ name: 'next' })], PASSES],
   ['clients that end while they settle', [set(), wait(4), ...CRASH, { host1: 'docker rm -f box' }], PASSES, LOST],
   ['a crash, then the removal of all', [set(), wait(20), ...CRASH, { host1: 'docker rm -f box db' }], PASSES, LOST],
+  [
+    'a crash of the leader',
+    [set(GROUP), wait(1), { fault: { ...CRASH[0].fault, kill: 'store:leader' } }],
+    PASSES,
+    LOST,
+  ],
+  ['a short replica, read by itself', [set({ 'final-read': `${CLI} smembers s1 | tail -n 5` })], LOST],
+  ['a crash right after the calibration', [set({ calibrate: true }), ...CRASH], PASSES, LOST],
+  [
+    'a slip before a crash',
+    [set({ calibrate: true, read: `${CLI} smembers t` }), ...CRASH],
+    'the scenario does not work even alone',
+  ],
   ['a fault that is lifted late', [set(), wait(1), { fault: { freeze: 'db' } }, wait(45), { lift: 'all' }], PASSES],
 ];
-
-const setUp = (isDurable) =>
-  [
-    'docker network create net',
-    'docker run -d --name db --restart always --network net -v data:/data redis:7 redis-server --save "" '
-      + `--appendonly ${isDurable ? 'yes' : 'no'} --appendfsync always`,
-    'docker run -dit --name box --network net redis:7 sh',
-  ].map((line) => ({ host1: line }));
-
-async function verdictOfScenario(steps) {
-  const placed = steps.map((step) => (step.workload ? { workload: { ...step.workload, from: 'box' } } : step));
-  const scenario = readScenario('lab.yaml', JSON.stringify({ hosts: 1, steps: placed }));
-  const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
-  const failure = evaluateSteps(scenario, results, ending).find(({ held }) => !held);
-  return failure?.detail.split(':')[0] ?? PASSES;
-}
-
-async function verdictOfTest(steps) {
-  const lab = await startLab({ hosts: 1 });
-  const [workloads, faults, errors] = [[], [], []];
-  const note = (error) => errors.push(error);
-  for (const step of steps) {
-    if (step.workload) workloads.push(lab.workload({ ...step.workload, from: 'host1/box' }).catch(note));
-    else if (step.fault) faults.push(await lab.fault(step.fault));
-    else if (step.lift) await faults.pop().lift();
-    else await (step.wait ? lab.wait(step.wait) : lab.host('host1').run(step.host1));
-  }
-  await Promise.all(workloads);
-  await lab.end().catch(note);
-  return errors[0]?.message.split(': ')[1] ?? PASSES;
-}
 
 describe.each([
   ['a scenario', verdictOfScenario],
@@ -91,7 +80,7 @@ describe.each([
   it.each(CASES)('%s', async (_name, steps, ...expected) => {
     const verdicts = [];
     for (const place of expected.keys()) verdicts.push(await verdictOf([...setUp(place === 0), ...steps]));
-    expect(verdicts).toEqual(expected);
+    expect(verdicts.map((each) => each.split(':')[0])).toEqual(expected);
   });
 });
 

@@ -1,7 +1,10 @@
 // The mutation test of checked workloads: each harm to a replicated store fails for its reason, and the store without
 // harm passes, however the scenario's fault ends. CI tries each harm and each ending once, and a release all pairs.
+// Each slip of the scenario's author is named as such, and none as a loss.
 
 import { sample } from '../../support/extent.js';
+import { PASSES, setUp, verdictOfScenario } from './both-ways.js';
+import { SLIPS, SOUND } from './slips.js';
 import { ENDINGS, LATER_EVENTS, NOT_ENDED, POLLS } from './replicated/endings.js';
 import { ADDRESSES, DATA, type Data, type Trial, verdictOf } from './replicated/lab.js';
 
@@ -58,7 +61,7 @@ describe('the store without harm passes', () => {
   it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, caveats) => {
     const verdict = await verdictOf(trial);
     expect(verdict).toMatchObject({ isHeld: true, targets: ADDRESSES.slice(0, trial.ending.isEndless ? 2 : 3) });
-    expect(verdict.detail).toMatch(/^[1-9]\d* acknowledged .* agreed for 3\ds$/);
+    expect(verdict.detail).toMatch(/^[1-9]\d* acknowledged .*; the answers through .* agreed for 3\ds$/);
     expect(verdict.caveats.filter((each) => !each.startsWith('a fault met no operation: '))).toEqual(
       caveats.map((each) => expect.stringContaining(each) as string),
     );
@@ -76,4 +79,33 @@ it('a copy that answers and stays behind fails, also if its fault never ends', a
   });
   expect(detail).toMatch(/^lost write: the final read on 192\.168\.65\.13 lacks /);
   expect(caveats).toEqual([expect.stringContaining(NOT_ENDED)]);
+});
+
+describe("the scenario's author", () => {
+  const verdictWith = (keys: object, defaults: number) =>
+    verdictOfScenario(
+      [
+        ...setUp(true),
+        { host1: 'docker exec db redis-cli hset bank 1 50 2 50' },
+        { workload: { name: 'w', for: '4s', recover: '2s', settle: 'acquire' in keys ? undefined : '0s', ...keys } },
+        { wait: '2500ms' },
+        { fault: { kill: 'db', for: '500ms', restore: true } },
+      ],
+      defaults,
+    );
+
+  it.each(Object.entries(SOUND))('writes a sound %s, which passes its calibration', async (_, keys) => {
+    expect(await verdictWith(keys, 4)).toBe(PASSES);
+  });
+
+  it.each(Object.entries(SLIPS))('is told of %s', async (_, { keys, shows, needsCalibration }) => {
+    for (const defaults of needsCalibration ? [4] : [3, 4]) {
+      const verdict = await verdictWith(keys, defaults);
+      expect(verdict).toMatch(
+        /^(the scenario does not work even alone|doubtful ack|unreadable answer|nothing succeeded)/,
+      );
+      expect(verdict).toMatch(/Sent `.+`, got `.*`, and took it for /);
+      expect(verdict).toContain(shows);
+    }
+  });
 });

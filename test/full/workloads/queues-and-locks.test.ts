@@ -70,6 +70,13 @@ describe('a queue', () => {
     });
   });
 
+  it('blames no loss on the dequeues that waited for its start', async () => {
+    const slow = run('db', "redis:7 sh -c 'sleep 12; exec redis-server'");
+    const keys = { recover: '15s', failed: 'no such text' };
+    const verdicts = await verdictsOf(BOX, slow, list('jobs', keys), { wait: '17s' }, crash('db'));
+    expect(verdicts).toEqual({ jobs: like(/^✗ lost message/) });
+  });
+
   it('is drained until it stays empty, and says what it could not see', async () => {
     const later = (line: string) => ({ host1: `docker exec -d box sh -c '${line}'` });
     const verdicts = await verdictsOf(

@@ -8,7 +8,7 @@ export function findChangedSum(history: readonly ClientOperation[], total?: numb
   // Where the clients do not read, the balances need to add up only in the end.
   const hasClientReads = history.some(({ type, phase }) => type === 'read' && phase === undefined);
   const reads = history
-    .filter((each) => isAnsweredRead(each) && (hasClientReads || each.phase !== 'repeated'))
+    .filter((each) => isAnsweredRead(each) && (hasClientReads || each.phase === 'first' || each.phase === 'final'))
     .sort((a, b) => a.end - b.end);
   const wanted = total ?? sumOf(reads[0]?.result);
   const wrong = reads.find(({ result }) => sumOf(result) !== wanted || wanted === undefined);

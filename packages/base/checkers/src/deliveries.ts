@@ -13,6 +13,8 @@ export interface Deliveries {
   readonly missing: readonly ClientOperation[];
   /** The dequeues that may have taken a message without showing it. */
   readonly blind: readonly ClientOperation[];
+  /** How many of the missing messages those can have taken. */
+  readonly excused: number;
   /** How many messages from before the workload may be unknown to it. */
   readonly unseenOld: number;
   /** The last dequeue of the final drain that found the queue empty. */
@@ -20,6 +22,7 @@ export interface Deliveries {
 }
 
 const EXAMPLES_MAX = 3;
+const RETRANSMISSION_MIN_NS = 200e6;
 
 export const hasMessage = ({ result = null }: ClientOperation): boolean => result !== null;
 
@@ -56,15 +59,42 @@ export function deliveriesOf(history: readonly ClientOperation[]): Deliveries[] 
     const blind = dequeues.filter((each) => each.outcome === 'unknown' && !hasMessage(each));
     const drained = dequeues.filter(endsDrain).at(-1);
     const isMissing = ({ outcome, value }: ClientOperation) => outcome === 'ok' && !delivered.has(canonical(value));
+    const missing = drained === undefined ? [] : enqueues.filter(isMissing);
     return {
       enqueues,
       delivered,
-      missing: drained === undefined ? [] : enqueues.filter(isMissing),
+      missing,
       blind,
+      excused:
+        missing.length === 0
+          ? 0
+          : mostTaken(
+              missing,
+              blind.map((each) => lastEffectOf(each, dequeues)),
+            ),
       unseenOld: old.size === 0 ? 0 : blind.filter(({ phase }) => phase === 'first').length,
       drained,
     };
   });
+}
+
+/** Each dequeue takes one message that was sent by its `deadline`. Pairing both in their order gives the most. */
+function mostTaken(missing: readonly ClientOperation[], deadlines: number[]): number {
+  const sentAt = missing.map(({ start }) => start).sort((a, b) => a - b);
+  let taken = 0;
+  for (const deadline of deadlines.sort((a, b) => a - b)) if (deadline >= (sentAt[taken] ?? Infinity)) taken++;
+  return taken;
+}
+
+/**
+ * The latest time at which a dequeue of unknown outcome can have taken a message. It may wait in the server until
+ * that answers again. One that lasted may also be retransmitted, which backs off for as long once more.
+ */
+function lastEffectOf({ start, end, target, phase }: ClientOperation, dequeues: readonly ClientOperation[]): number {
+  const answered = dequeues.find((each) => each.target === target && each.start >= end && each.outcome === 'ok');
+  if (phase === 'first') return answered?.end ?? end;
+  const answeredAt = answered?.end ?? Infinity;
+  return end - start < RETRANSMISSION_MIN_NS ? answeredAt : 2 * answeredAt - start;
 }
 
 /** Messages of which none is a value of the clients are more likely a slip in `value` than a fault of the queue. */
@@ -77,14 +107,13 @@ function unreadable({ enqueues, delivered }: Deliveries): Anomaly | undefined {
   return { kind: 'unreadable answer', detail, operations: [] };
 }
 
-/** Each blind dequeue accounts for one missing message. */
-function lost({ enqueues, missing, blind, drained }: Deliveries): Anomaly | undefined {
-  if (missing.length <= blind.length) return undefined;
+function lost({ enqueues, missing, excused, drained }: Deliveries): Anomaly | undefined {
+  if (missing.length === excused) return undefined;
   const acknowledged = enqueues.filter(({ outcome }) => outcome === 'ok');
   // The last ones lie nearest to the fault that lost them.
   const examples = missing.slice(-EXAMPLES_MAX);
   const values = [...(missing.length > EXAMPLES_MAX ? ['…'] : []), ...examples.map(({ value }) => canonical(value))];
-  const excuse = blind.length === 0 ? '' : `; dequeues with an unknown outcome can have taken only ${blind.length}`;
+  const excuse = excused === 0 ? '' : `; dequeues with an unknown outcome can have taken only ${excused}`;
   const detail =
     `${missing.length} of ${acknowledged.length} acknowledged messages${inQueue(drained!)} never came out: `
     + `${values.join(', ')}${excuse}`;

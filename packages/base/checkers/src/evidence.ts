@@ -13,6 +13,8 @@ export interface Evidence {
   readonly reads: number;
   /** The targets that answered the final reads; empty if the read names its own server. */
   readonly targets: readonly string[];
+  /** Whether each of them answered from its own replica. */
+  readonly isLocal: boolean;
   /** How long the final reads stayed the same. */
   readonly unchangedNs: number;
 }
@@ -42,6 +44,7 @@ export function evidenceOf(history: ClientHistory, faults: readonly Span[]): Evi
     duringFaults: changes.filter((change) => faults.some((fault) => overlaps(change, fault))).length,
     reads: answered.filter(({ type }) => DATA_TYPES[data].changes[type]?.undoes === undefined).length - changes.length,
     targets: [...new Set(finalReads.flatMap(({ target }) => target ?? []))],
+    isLocal: finalReads.length > 0 && finalReads.every(({ isLocal }) => isLocal),
     unchangedNs: settling === undefined ? 0 : Math.max(0, lastAt - settling.unchangedSince),
   };
 }

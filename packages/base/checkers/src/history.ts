@@ -40,10 +40,30 @@ export interface ClientOperation extends Invocation {
   readonly result?: Json;
   /** Why it is not `ok`. */
   readonly reason?: string;
-  /** Set on reads before and after the clients' work. `repeated` is a final read that later ones replaced. */
-  readonly phase?: 'first' | 'repeated' | 'final';
+  /** Set before and after the clients' work. `repeated` is a final read that later ones replaced. */
+  readonly phase?: 'first' | 'calibration' | 'repeated' | 'final';
+  /** A read that its target answered from its own replica. */
+  readonly isLocal?: true;
+  /** Of an acknowledgement whose words differ from those of the first one. */
+  readonly oddExchange?: Exchange;
   /** When the round began to which a write to a group belongs. */
   readonly roundAt?: number;
+}
+
+/** One operation in its raw form, shortened. */
+export interface Exchange {
+  readonly sent: string;
+  /** Absent if none came. */
+  readonly answer?: string;
+  /** What the client took it for, such as `a success` or `[1, 2]`. */
+  readonly reading: string;
+}
+
+/** The trial of the operations before the work. */
+export interface CalibrationResult {
+  readonly endedAt: number;
+  readonly exchanges: readonly Exchange[];
+  readonly problem?: string;
 }
 
 /** Replicated servers that a workload writes to as one. */
@@ -76,6 +96,9 @@ export interface ClientHistory {
   /** In the order in which they ended. Times are nanoseconds of the lab's clock. */
   readonly operations: readonly ClientOperation[];
   readonly unfinished?: Unfinished;
+  readonly calibration?: CalibrationResult;
+  /** The latest of each type of operation. */
+  readonly exchanges?: readonly Exchange[];
   readonly group?: GroupHistory;
   /** Set if every key was answered after the scenario's end. Absent in runs of releases up to 0.7.0. */
   readonly settling?: Settling;

@@ -60,6 +60,19 @@ export function contendedOf(holds: readonly Hold[], operations: readonly ClientO
   }).length;
 }
 
+/** Whether acquires began early in a hold, and each of them succeeded well before that hold's end. */
+export function isNeverExclusive(history: readonly ClientOperation[], leaseNs?: number): boolean {
+  const wereLetIn = byKey(history).flatMap((operations) => {
+    const holds = holdsOf(operations, leaseNs);
+    return holds.slice(1).flatMap(({ acquire }, index) => {
+      const { acquire: earlier, until } = holds[index]!;
+      // A lock that expires lets others in only towards the end of a hold.
+      return acquire.start < (earlier.end + until) / 2 ? [acquire.end < (earlier.end + 3 * until) / 4] : [];
+    });
+  });
+  return wereLetIn.length > 0 && !wereLetIn.includes(false);
+}
+
 const isAcquired = ({ type, outcome }: ClientOperation): boolean => type === 'acquire' && outcome === 'ok';
 
 function twoHolders(first: Hold, second: Hold): Anomaly {

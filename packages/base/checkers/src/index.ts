@@ -3,7 +3,7 @@
 export type { Circumstances, DataSource, TypedCommand } from './aftermath/circumstances.js';
 export { disturbs, wordsOf } from './aftermath/circumstances.js';
 export { type WorkloadVerdict, judgeWorkload } from './aftermath/verdict.js';
-export { type Anomaly, type LostSpan, type ShownOperation, byKey, finalReadsOf, lostSpanOf } from './anomaly.js';
+export { type Anomaly, type LostSpan, type ShownOperation, byKey, describeValue, lostSpanOf } from './anomaly.js';
 export type { CycleStep } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
 export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS, changesOf } from './data-types/all.js';
@@ -15,8 +15,10 @@ export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
 export { DECLINED, sumOf } from './history.js';
 export type {
+  CalibrationResult,
   ClientHistory,
   ClientOperation,
+  Exchange,
   Group,
   GroupHistory,
   Invocation,

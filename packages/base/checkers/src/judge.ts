@@ -15,8 +15,11 @@ export function judgeClientHistory(
   { data, keys, operations: recorded, unfinished, leaseNs }: ClientHistory,
   { check, model, total }: HistoryQuestion,
 ): Anomaly | undefined {
+  // A replica may lag behind a linearizable service, so only its last local read is bound to real time.
+  const isTimed = check === 'linearizable' || check === 'strict-serializable';
+  const bound = isTimed ? recorded.filter(({ isLocal, phase }) => !isLocal || phase === 'final') : recorded;
   // Messages need not name the only key, which the operations may not even use.
-  const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(withoutKey);
+  const operations = keys.length > 1 || model !== undefined ? bound : bound.map(withoutKey);
   const found = DATA_TYPES[model === undefined ? data : 'custom'].checks[check]!(operations, { model, total, leaseNs });
   if (unfinished === undefined) return found;
   const { kind, detail } = unfinished;

@@ -1,4 +1,4 @@
-// Behaviours of Linux and Docker that a lab may have. Each is named as its key in a scenario.
+// Behaviours of Linux, Docker and workloads that a lab may have. Each is named as its key in a scenario.
 
 export const LAB_SETTINGS = [
   'rising-source-ports',
@@ -7,6 +7,7 @@ export const LAB_SETTINGS = [
   'task-stop-delay',
   'ext4-journal',
   'instant-pulls',
+  'calibrate-clients',
 ] as const;
 
 export type LabSetting = (typeof LAB_SETTINGS)[number];

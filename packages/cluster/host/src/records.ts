@@ -47,7 +47,7 @@ export const hostEvents = defineRecords({
   /** A line at the prompt of a ShellOpened. `setUp`: the commands that give another shell the state of this one. */
   ShellLineBegan: { number: 3045, fields: { call: 'int', line: 'text', setUp: 'text' } },
   ShellLineEnded: { number: 3046, fields: { call: 'int', exitCode: 'int' } },
-  /** The next part of a checked workload's history, after its clients' work. */
+  /** The next part of a checked workload's history, after its clients' work. An empty one ends its calibration. */
   InterimHistoryKept: { number: 3142, fields: { workload: 'text', history: 'text' } },
   /** So many connections of a container were opened and then refused or reset within `spanNs`. Most of them,
    * `toServer`, went to `address` and `port`. `faults`: those in force, in words. */

@@ -35,7 +35,7 @@ export type { KnownSite } from './search/operation.js';
 export { PROGRAM_PATTERNS } from './search/program-patterns.js';
 export type { ProgramPattern, WrittenFault } from './search/kinds.js';
 export type { TargetGroup } from './search/application.js';
-export { groupOfLeader, leaderName } from './scenario/leader-faults.js';
+export { LeaderFaults, groupOfLeader, leaderName } from './scenario/leader-faults.js';
 export type { Group } from './scenario/spec.js';
 export { type Moment, aimOf, aimedAgain, aimedPlan } from './search/aim.js';
 export { sweepPlan } from './search/sweep.js';

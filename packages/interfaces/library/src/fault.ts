@@ -5,12 +5,12 @@ import {
   type WrittenFault,
   faultShape,
   faultError,
+  faultStepOf,
   knownOf,
   knownUnderlay,
   problemsOf,
-  rulesOf,
 } from '@netreel/scenario';
-import type { FaultRule } from '@netreel/host';
+import type { FaultStep, Group } from '@netreel/world';
 import { type LabSpec, isClusterHost } from '@netreel/sim';
 import { nanosecondsOf } from './duration.js';
 import { DURATION_KEYS, type Fault } from './fault-type.js';
@@ -19,11 +19,7 @@ import { DURATION_KEYS, type Fault } from './fault-type.js';
  * The rules that a fault comes to, and how long they hold; a mistake is told under its key.
  * @internal
  */
-export function readFault(
-  fault: Fault,
-  name: string,
-  lab: LabSpec,
-): { readonly rules: readonly FaultRule[]; readonly forNs: number | undefined } {
+export function readFault(fault: Fault, name: string, lab: LabSpec, groups: readonly Group[]): FaultStep {
   const written = withUnits(fault);
   const read = faultShape.safeParse(written);
   if (!read.success) throw mistake(problemsOf(read.error.issues, faultShape, written));
@@ -31,12 +27,13 @@ export function readFault(
   const known = {
     ...knownOf(hosts),
     underlay: knownUnderlay(lab),
+    groups,
     place: 'this lab',
     outside: lab.outside?.services.map((each) => each.name) ?? [],
   };
   const flaw = faultError(read.data, known);
   if (flaw !== undefined) throw mistake([{ at: flaw.path, problem: flaw.problem }]);
-  return { rules: rulesOf(read.data, read.data.id ?? name, known), forNs: read.data.for };
+  return { line: 0, title: '', ...faultStepOf(read.data, read.data.id ?? name, known) };
 }
 
 /** Numbers are milliseconds here, and need a unit in a scenario. */

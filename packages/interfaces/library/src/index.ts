@@ -8,7 +8,8 @@ export type { Fault, Names, Share } from './fault-type.js';
 export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './lab.js';
 export type { Host } from './host.js';
-export type { CheckName, HeldFault, Lab, OwnCheck, Patience } from './lab.js';
+export type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
+export type { Lab } from './lab.js';
 export type { LabOptions } from './options.js';
 export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
 export type {

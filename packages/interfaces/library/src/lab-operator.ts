@@ -15,8 +15,10 @@ import {
 } from '@netreel/sim';
 import {
   type CommandResult,
+  type FaultStep,
   type Heard,
   HostEngines,
+  LeaderFaults,
   type Operator,
   type Order,
   type PendingCall,
@@ -62,6 +64,8 @@ export class LabOperator implements Operator {
   clock: () => SimTime = () => 0;
   /** Answers that belong to no line typed here, for clients with a socket; absent while there are none. */
   heard: Heard[] | undefined;
+  /** Each takes the nodes' reports for one fault on a leader. */
+  private readonly leaderQuestions = new Set<(node: number, report: AnyRecord) => void>();
   private calls = 0;
   private lastAdmitted: SimTime = 0;
 
@@ -140,6 +144,25 @@ export class LabOperator implements Operator {
     this.tasks.add({ endsAt: at + 1, node: 0, end });
   }
 
+  /** Gives `end` the rules for the member that leads now. `leader` names it where no node has the group's clients. */
+  aimAtLeader(step: FaultStep, leader: string | undefined, end: (rules: FaultStep['rules']) => void): void {
+    const question = new LeaderFaults(this.lab);
+    let aimed: FaultStep | undefined;
+    const take = (node: number, report: AnyRecord): void => {
+      aimed ??= question.take(node, { ...report, ...(leader !== undefined && { leader }) })?.step;
+    };
+    this.leaderQuestions.add(take);
+    for (const order of question.ask(step, 0, this.soonest)) this.order(order);
+    this.tasks.add({
+      endsAt: this.soonest + 1,
+      node: 0,
+      end: () => {
+        this.leaderQuestions.delete(take);
+        end(aimed?.rules ?? []);
+      },
+    });
+  }
+
   wait(ns: number, end: () => void): void {
     this.tasks.add({ endsAt: Math.max(this.until, this.clock()) + ns, node: 0, end });
   }
@@ -189,6 +212,7 @@ export class LabOperator implements Operator {
 
   observe(node: number, record: HistoryRecord): void {
     this.engines.observe(node, record.body);
+    if (record.body.type === 'LeaderReported') for (const take of this.leaderQuestions) take(node, record.body);
     if (isOfHostFiles(record.body)) {
       this.files.changed(node, hostFileChange(record.body)!);
       return;

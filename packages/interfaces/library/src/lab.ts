@@ -1,6 +1,6 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
-import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
+import { type AnyRecord, NEVER, type SimTime, hasSetting } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { lineWith, serviceNamesOf } from '@netreel/host';
 import { traceAt } from '@netreel/lab';
@@ -13,9 +13,9 @@ import { readFault } from './fault.js';
 import type { Fault } from './fault-type.js';
 import type { HistoryOperation } from './history.js';
 import { Host } from './host.js';
+import type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 import { type LabOptions, type PlannedLab, planLab } from './options.js';
 import { Recording } from './recording.js';
-import type { Tables } from './tables.js';
 import { type RunningTest, runningTest } from './test-runner.js';
 import { type Trace, inMilliseconds } from './trace.js';
 import type { WorkloadOptions } from './workload.js';
@@ -23,34 +23,6 @@ import { type WorkloadResult, Workloads } from './workloads/workloads.js';
 
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
 (Symbol as { asyncDispose?: symbol }).asyncDispose ??= Symbol.for('nodejs.asyncDispose');
-
-/** An active fault. */
-export interface HeldFault extends AsyncDisposable {
-  /** Its name. */
-  readonly id: string;
-  /** Removes the fault. Does nothing if it has already ended. */
-  lift(): Promise<void>;
-}
-
-/** Timeout and interval of a retry loop. */
-export interface Patience {
-  /** Timeout, in virtual time. */
-  readonly within: Duration;
-  /** Virtual time between two attempts: a second by default. */
-  readonly every?: Duration;
-}
-
-/** The name of a built-in check. */
-export type CheckName =
-  | 'tables-agree'
-  | 'unique-addresses'
-  | 'derived-state'
-  | 'plugins-agree'
-  | 'containers-start'
-  | 'unique-names'
-  | 'no-leaks';
-/** A custom check: receives the tables of all nodes, and returns a failure message or undefined. */
-export type OwnCheck = (lab: Tables) => string | undefined;
 
 /** Hosts on one network, with virtual time. Made by {@link startLab}. */
 export class Lab implements AsyncDisposable {
@@ -91,6 +63,7 @@ export class Lab implements AsyncDisposable {
     this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
     this.workloads = new Workloads({
       seed: this.seed,
+      calibratesClients: hasSetting(planned.lab, 'calibrate-clients'),
       driver,
       limitNs: planned.limitNs,
       pass: (ns) => this.pass(ns),
@@ -155,7 +128,7 @@ export class Lab implements AsyncDisposable {
   /** Injects a fault; it is active on all nodes when the promise resolves. Throws for an invalid key or value. */
   async fault(words: Fault): Promise<HeldFault> {
     this.mustLive();
-    const { rules, forNs } = readFault(words, `fault-${this.faultCount + 1}`, this.planned.lab);
+    const step = readFault(words, `fault-${this.faultCount + 1}`, this.planned.lab, this.workloads.groups);
     const id = words.id ?? `fault-${this.faultCount + 1}`;
     const { operator } = this.driver;
     if ((this.faults.get(id) ?? 0) > operator.until) {
@@ -164,7 +137,8 @@ export class Lab implements AsyncDisposable {
     this.faultCount++;
     const reads = this.workloads.beforeFault();
     if (reads !== undefined) await reads;
-    const until = forNs === undefined ? NEVER : operator.soonest + forNs;
+    const rules = step.leader === undefined ? step.rules : await this.workloads.aimAtLeader(step);
+    const until = step.forNs === undefined ? NEVER : operator.soonest + step.forNs;
     this.faults.set(id, until);
     await this.orderEverybody(
       rules.map((rule) => ({ type: 'FaultOrdered', rule: { ...rule, until } }) as unknown as AnyRecord),

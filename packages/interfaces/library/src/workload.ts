@@ -62,6 +62,14 @@ export interface WorkloadOptions {
   /** How long the clients work. */
   readonly for: Duration;
   readonly read?: WorkloadOperation;
+  /** Takes the place of `read` after the work, and returns the data of the target's own replica. */
+  readonly finalRead?: WorkloadOperation;
+  /** One client proves the operations before the work, and faults wait for that. True by default with `defaults: 4`. */
+  readonly calibrate?: boolean;
+  /** The targets are the members of one replicated server, so that a fault can name `NAME:leader`. */
+  readonly group?: { readonly name: string; readonly members: readonly string[]; readonly server?: string };
+  /** With `group`: succeeds only if the target is the leader. */
+  readonly leader?: WorkloadOperation;
   readonly write?: WorkloadOperation;
   readonly cas?: WorkloadOperation;
   readonly add?: WorkloadOperation;

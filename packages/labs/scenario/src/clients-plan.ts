@@ -1,7 +1,14 @@
 // A workload with operations: its keys in a scenario, and the plan and the check that follow from them.
 
 import { flawOfLine } from '@netreel/host';
-import { CONCURRENCY_MAX, type ClientsPlan, type OperationPlan, type Transport, usesPlaceholder } from '@netreel/load';
+import {
+  CONCURRENCY_MAX,
+  type ClientsPlan,
+  FINAL_READ,
+  type OperationPlan,
+  type Transport,
+  usesPlaceholder,
+} from '@netreel/load';
 import { SECOND } from '@netreel/sim';
 import {
   CHANGES,
@@ -23,7 +30,7 @@ import { patterns } from './request-shape.js';
 import { type WrittenPauses, pausesOf } from './pause-shape.js';
 import { type Mistake, SessionReader, type WrittenSession } from './session-plan.js';
 import { listsOf, promisedLevelOf, transactionOperationsOf, transactionsShape } from './transactions-shape.js';
-import { boundsProblem, duration, oneOf, text, whole, word } from './values.js';
+import { boundsProblem, duration, flag, oneOf, text, whole, word } from './values.js';
 
 const CLIENTS_MAX = 100;
 const KEYS_MAX = 1000;
@@ -41,6 +48,10 @@ export const clientsKeys = {
   ...(Object.fromEntries(
     Object.entries(CHANGES).map(([name, { description }]) => [name, operation(description)]),
   ) as Record<ChangeName, ReturnType<typeof operation>>),
+  [FINAL_READ]: operation("Takes the place of read after the work, and returns the data of $target's own replica"),
+  calibrate: flag
+    .optional()
+    .describe('One client proves the operations before the work (default: calibrate-clients), except under liveness'),
   session: clientSessionShape
     .optional()
     .describe('A client program that keeps running, or a postgres:// or mysql:// URL. Operations are lines to it'),
@@ -84,7 +95,7 @@ type Written = z.output<z.ZodObject<typeof clientsKeys>>
   };
 
 /** The keys of a workload that hold one operation each. */
-export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES), 'leader'];
+export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES), 'leader', FINAL_READ];
 
 /** `intervalNs`: from one operation of any client to the next, on average. */
 export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
@@ -121,22 +132,23 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     );
   const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
   const planOf = ({ path, type, given: each }: GivenOperation, defaults: Written): OperationPlan => {
-    let found = operationPlanOf(type, each, defaults, data);
+    let found = operationPlanOf(type === FINAL_READ ? 'read' : type, each, defaults, data);
     if (sessions !== undefined && typeof found !== 'string' && found.transport.kind === 'http') {
       const before = sessions.sequence([...path, 'before'], each.before ?? [], found.transport);
       found = { ...found, transport: { ...found.transport, before } };
     }
     const problem = typeof found === 'string' ? found : problemOf(found, plan);
     if (problem !== undefined) throw mistake(path, problem);
-    return found as OperationPlan;
+    return { ...(found as OperationPlan), ...(type === FINAL_READ && { type, weight: 0 }) };
   };
-  const operations = transactions
+  const ofTransactions = transactions
     ? transactionOperationsOf(
         { ...written, transactions },
         (each, session) => planOf(each, { ...written, session }),
         mistake,
       )
-    : operationsOf(written).map((each) => planOf(each, written));
+    : [];
+  const operations = [...ofTransactions, ...operationsOf(written).map((each) => planOf(each, written))];
   checkUse(written, data, operations, mistake);
   checkPair({ ...plan, operations }, mistake);
   const { via, pause, 'keep-alive': keepsAlive } = written;
@@ -148,6 +160,7 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     ...(group && { group }),
     ...(pause && { pause: pausesOf(pause) }),
     ...(written.check === 'liveness' && { mayForget: true }),
+    ...(written.calibrate && written.check !== 'liveness' && { calibrates: true }),
     ...(sessions && { session: sessions.plan }),
   };
 }
@@ -166,6 +179,11 @@ function checkUse(written: Written, data: DataTypeName, operations: readonly Ope
   if (targets.length > 0 && !operations.some((each) => usesPlaceholder(each, 'target'))) {
     throw mistake(['to'], 'no operation uses $target');
   }
+  const finalRead = written[FINAL_READ];
+  if (finalRead !== undefined && !operations.some(({ type }) => type === 'read'))
+    throw mistake([FINAL_READ], 'final-read takes the place of read, and this workload has none');
+  if ((finalRead?.weight ?? finalRead?.client) !== undefined)
+    throw mistake([FINAL_READ], 'final-read has neither weight nor client; a built-in client reads locally by itself');
   if (session !== undefined && !has('line')) throw mistake(['session'], 'no operation is a line to the session');
   const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const).find(
     (key) => written[key] !== undefined && !(key === 'secrets' && has('command', 'protocol', 'line')),
@@ -208,7 +226,9 @@ function operationsOf(written: Written): GivenOperation[] {
 
 function dataTypeOf(written: Written, mistake: Mistake): DataTypeName {
   if (written.transactions !== undefined) {
-    const other = operationsOf(written)[0]?.path[0] ?? (['model', 'group'] as const).find((key) => written[key]);
+    const other =
+      operationsOf(written).find(({ type }) => type !== FINAL_READ)?.path[0]
+      ?? (['model', 'group'] as const).find((key) => written[key]);
     if (other === undefined) return 'transactions';
     throw mistake([other], `${other} and transactions need a workload each; statements belong under transactions`);
   }

@@ -27,6 +27,18 @@ const GENERATIONS: Readonly<Record<number, Defaults>> = {
     failsUntested: true,
     lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay', 'ext4-journal'],
   },
+  4: {
+    drill: 'deep',
+    failsUntested: true,
+    lab: [
+      'rising-source-ports',
+      'random-restart-order',
+      'runtime-start-delay',
+      'task-stop-delay',
+      'ext4-journal',
+      'calibrate-clients',
+    ],
+  },
 };
 
 export const NEWEST_GENERATION = Math.max(...Object.keys(GENERATIONS).map(Number));
@@ -40,6 +52,7 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
     "A swarm's task gets its stop signal 2s after it has left the load balancers, " + 'also under engine 20.10',
   'ext4-journal': 'A power loss treats all files of a host as one ext4 does, not each volume as a disk of its own',
   'instant-pulls': 'The pull of an image takes no time',
+  'calibrate-clients': 'A checked workload first makes a few changes and reads them back, and faults wait for that',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, {

@@ -93,3 +93,4 @@ export { measuresNetwork, readLaterMeasures } from './measure/read.js';
 export { type Combination, type Sweep, combinationsOf, ignoredExperiment, sweptValues } from './sweep.js';
 export { evidenceKeys } from './evidence-shape.js';
 export { changeKeys } from './changes-shape.js';
+export { faultStepOf } from './fault-step.js';

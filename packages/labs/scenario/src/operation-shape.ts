@@ -2,19 +2,13 @@
 
 import { z } from 'zod';
 import type { SessionSource, Transport } from '@netreel/load';
+import { builtInClientOf } from './client-url.js';
 import { type RequestDefaults, patterns, place, requestKeys, requestsShape, templateOf } from './request-shape.js';
 import { WHOLE_URL } from './session-plan.js';
 import { whole, word } from './values.js';
 
 const REQUEST = /^(GET|PUT|POST|PATCH|DELETE)\s+(\S+:\/\/\S+)(?:\s+([^]*))?$/;
 const FUNCTION = /^(\S+\.[mc]?[jt]s)(?:#([\w$]+))?$/;
-const CLIENT_URL = /^(amqp|nats|redis|zookeeper):\/\/(?:([^:]*):(.*)@)?([^\s/@]+)(?:\/(.*))?$/;
-const CLIENT_OPERATIONS = {
-  amqp: ['add', 'read', 'enqueue', 'dequeue'],
-  nats: ['add', 'read', 'leader', 'enqueue', 'dequeue'],
-  redis: ['add', 'read'],
-  zookeeper: ['add', 'read', 'leader'],
-};
 
 export const longForm = z.strictObject({
   http: word.optional().describe('METHOD and URL of a request'),
@@ -81,22 +75,4 @@ export function transportOf(
   const hasMethod = type === 'read' || http!.trim().startsWith(template.method);
   const isWhole = template.url.startsWith('http') || (written.before !== undefined && template.url.startsWith('$'));
   return hasMethod && isWhole ? { kind: 'http', ...template } : WHOLE_URL;
-}
-
-function builtInClientOf(type: string, url: string): Transport | string {
-  const [, bare = url, option, setting = ''] = /^([^]*)\?(\w+)=([^@]*)$/.exec(url) ?? [];
-  const [, scheme, user = '', password = '', address, path = ''] = CLIENT_URL.exec(bare) ?? [];
-  if (/^(postgres|postgresql|mysql|mariadb):/.test(url))
-    return 'the URL of a database belongs to session or transactions';
-  if (address === undefined) return 'expected a URL of amqp, nats, redis or zookeeper, such as nats://$target';
-  const types = CLIENT_OPERATIONS[scheme as keyof typeof CLIENT_OPERATIONS];
-  if (!types.includes(type)) return `the client for ${scheme!} has only ${types.join(', ')}`;
-  if (scheme === 'zookeeper' && user + password !== '') return 'the client for zookeeper has no login';
-  if (scheme !== 'amqp' && path !== '') return 'only an amqp:// URL has a path, its virtual host';
-  const transport = { kind: 'protocol', scheme, user, password, address, path } as Transport;
-  if (option === undefined) return transport;
-  if (scheme !== 'amqp' || !/^(queue=[\w.:${}-]{1,200}|type=(classic|quorum))$/.test(`${option}=${setting}`)) {
-    return 'only an amqp:// URL has a parameter: ?queue=NAME for a queue that exists, ?type=classic or ?type=quorum';
-  }
-  return { ...transport, options: { [option]: setting } } as Transport;
 }

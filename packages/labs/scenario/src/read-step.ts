@@ -7,15 +7,15 @@ import { type Path, checked, withoutUndefined } from './checked.js';
 import { upgradeShape } from './engine-shape.js';
 import { readChecks } from './read-check.js';
 import { ROUTER } from './expand.js';
-import { leadersIn } from './fault-leader.js';
+import { faultStepOf } from './fault-step.js';
 import type { KnownNodes } from './fault-row.js';
-import { faultError, rulesOf } from './fault-rules.js';
+import { faultError } from './fault-rules.js';
 import { faultShape } from './fault-shape.js';
 import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
-import { secretsOf, visitShape, visitStep, workloadShape, workloadStep } from './workload-shape.js';
+import { secretsOf, hasOperations, visitShape, visitStep, workloadShape, workloadStep } from './workload-shape.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape));
@@ -59,7 +59,7 @@ export class StepReader {
   readonly workloads = new Set<string>();
 
   constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes,
-    private readonly deployment?: Deployment) {
+    private readonly deployment?: Deployment, private readonly calibratesClients = false) {
     this.groups = [...known.groups ?? []];
     for (const { name, host } of deployment?.services.flatMap((each) => each.containers) ?? []) {
       this.containers.set(name, host);
@@ -203,10 +203,7 @@ export class StepReader {
     if (flaw !== undefined) throw source.error([...path, ...flaw.path], flaw.problem);
     const id = fault.id ?? `fault-${faults.size + 1}`;
     faults.add(id);
-    const group = groups.find(({ name }) => name === leadersIn(fault)[0]?.group);
-    return { ...head, kind: 'fault', rules: rulesOf(fault, id, known),
-      ...(group && { leader: { fault: id, group: group.name, members: group.members } }),
-      ...(fault.for === undefined ? {} : { forNs: fault.for }) };
+    return { ...head, ...faultStepOf(fault, id, known) };
   }
 
   /** All at once; the next step begins when the last has ended. */
@@ -236,7 +233,8 @@ export class StepReader {
     this.workloads.add(workload.name);
     Object.assign(this.secrets, secretsOf(this.source, path, workload));
     const [host, container] = this.placed([...path, 'from'], workload.from);
-    const step = { ...head, ...workloadStep(this.source, path, workload, host, container) };
+    const usual = this.calibratesClients && hasOperations(workload) && { calibrate: true };
+    const step = { ...head, ...workloadStep(this.source, path, { ...usual, ...workload }, host, container) };
     if (workload.group === undefined) return step;
     const group = { name: workload.group.name, members: workload.group.members };
     this.groups.push(group);

@@ -210,7 +210,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   if (lab === undefined) mistakes.raise();
   const known = { ...knownOf(hosts, shape.outside), ...(shape['outside-host'] && { outsideHost: OUTSIDE_HOST }),
     underlay: knownUnderlay(lab!, Object.keys(shape.outside ?? {}).length) };
-  const reader = new StepReader(source, known, deployed?.deployment);
+  const reader = new StepReader(source, known, deployed?.deployment, lab!.settings?.includes('calibrate-clients'));
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? [])
       .map((step) => withFormerMeaning(shape, step));

@@ -27,6 +27,21 @@ it('rolls back your own statements to a database, whose connection would stay in
   expect(transportOf('sh')).not.toHaveProperty('rollback');
 });
 
+it.each([
+  [
+    'jdbc:postgresql://a:5433,b/app?user=me&password=p%26q&ssl=false',
+    { address: 'a:5433,b', user: 'me', password: 'p&q' },
+  ],
+  ['postgresql+psycopg://me:x@a,b/app?target_session_attrs=primary', { serverKind: 'primary', database: 'app' }],
+  [
+    'postgres://db?options=-c%20a%3Db&connect_timeout=5',
+    { settings: { options: '-c a=b' }, ignored: ['connect_timeout'] },
+  ],
+  ['mysql://me:a?b@c@db/app?charset=utf8mb4&parseTime=true', { password: 'a?b@c', ignored: ['parseTime'] }],
+])('takes %s', (url, session) => {
+  expect(read(client(url)).plan.operations[0]!.transport).toMatchObject({ session });
+});
+
 it('plans new lists for the whole workload', () => {
   const { activeKeys, keys } = read({ ...client('postgres://db'), keys: 5 }).plan;
   expect([activeKeys, keys.length]).toEqual([5, 20]);
@@ -34,7 +49,7 @@ it('plans new lists for the whole workload', () => {
 
 it.each([
   [client('oracle://db'), 'expected a URL of postgres or mysql'],
-  [client('postgres://a,b/db'), 'with one server'],
+  [client('postgres://a,b/db?target_session_attrs=best'), 'must be one of any, read-write'],
   [client('postgres://db?sslmode=require'), 'speak no TLS'],
   [client('postgres://$target'), '$target needs the key to'],
   [client('mysql://db', 'read uncommitted'), 'promises none of the checks'],

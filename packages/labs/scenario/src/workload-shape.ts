@@ -126,6 +126,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
       ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
       ...(plan && { finalReadsNs: finalReadsNsOf(plan), source: dataSourceOf(plan, `${host}/${container}`) }),
+      ...(plan?.calibrates && { calibrates: true }),
       ...(check && targets.length > 0 && { targets }) } };
 }
 

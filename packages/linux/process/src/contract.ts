@@ -275,6 +275,8 @@ export interface RunOptions {
   readonly credentials?: Credentials;
   /** The child leads a process group of its own. */
   readonly newGroup?: boolean;
+  /** This process reaps the orphans among the child's descendants, in place of process 1. */
+  readonly hasSubreaper?: boolean;
   /** Called when the child has ended, to close the pipes that it held. */
   readonly ended?: (() => void) | undefined;
   /** Keeps the terminal's keyboard signals from the child and its descendants. */

@@ -58,6 +58,8 @@ export interface ProcessStart {
   /** Which of them are those of the process that was started from outside. */
   readonly direct: readonly boolean[];
   readonly pids: PidNamespace;
+  /** Whether a simulated ancestor reaps its orphans. */
+  readonly hasSubreaper?: boolean | undefined;
   /** Whether the process outlives its parent and is adopted by the first process of its namespace. */
   readonly lasting: boolean;
   readonly packages: readonly string[];
@@ -87,6 +89,7 @@ export interface ProcessWorld {
 export function childStart(start: ProcessStart, parent: Sys, options: RunOptions, port: ProcessPort): ProcessStart {
   return {
     ...start, env: options.env ?? parent.env, cwd: options.cwd ?? parent.cwd, files: parent.files,
+    hasSubreaper: options.hasSubreaper ?? start.hasSubreaper,
     limits: parent.limits, credentials: options.credentials ?? start.credentials,
     background: start.background || options.background === true, lasting: options.lasting === true,
     ...inherited(start, options, port), umask: parent.umask, ended: options.ended, init: false, rests: undefined,

@@ -119,11 +119,11 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
     }
     if (stops(signal) && !this.start.init) return this.waiting.halt();
     // The kernel shields the first process of a namespace from what it does not catch (pid_namespaces(7)).
-    if (this.start.init || ignoredByDefault(signal)) return;
-    this.endBy(signal);
+    if (!this.start.init && !ignoredByDefault(signal)) this.endBy(signal);
   }
 
   get credentials(): Credentials { return this.start.credentials; }
+  get hasSubreaper(): boolean { return this.start.hasSubreaper === true; }
   seen(): SeenProcess { return seenProcess(this, this.start); }
   get stopped(): boolean { return this.waiting.frozen; }
   get command(): readonly string[] { return this.argv; }

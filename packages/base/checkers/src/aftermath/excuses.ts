@@ -17,13 +17,17 @@ const ENCLOSURE_MAX_NS = 5e9;
 export class Excuses {
   /** The moments at which faults began and ended, and the times of all that acts like one. */
   private readonly disturbances: readonly Span[];
+  private readonly faults: readonly Span[];
 
   constructor(
     private readonly history: ClientHistory,
     private readonly circumstances: Circumstances,
   ) {
     const { faults, crashes, commands } = circumstances;
-    const beganAt = history.operations.find(({ phase }) => phase === undefined)?.start ?? 0;
+    const beganAt = history.operations.find(({ phase }) => phase !== 'first')?.start ?? 0;
+    this.faults = [...faults, ...commands.filter(({ isInjected }) => isInjected)].filter(
+      ({ until }) => until >= beganAt,
+    );
     const edges = faults
       .filter(({ until }) => until >= beganAt)
       .flatMap(({ from, until }) => [Math.max(from, beganAt), until]);
@@ -35,6 +39,11 @@ export class Excuses {
 
   isDisturbed(span: Span): boolean {
     return this.disturbances.some((each) => meet(each, span));
+  }
+
+  /** Whether nothing disturbed the span, and no fault was in force during it. */
+  isCalm(span: Span): boolean {
+    return !this.isDisturbed(span) && !this.faults.some((fault) => meet(fault, span));
   }
 
   /** A clause such as `step 6 changed the data`; undefined if the system has to answer for the change. */
@@ -80,8 +89,8 @@ export class Excuses {
 function outagesOf({ operations }: ClientHistory): number[] {
   const answering = new Set<string | undefined>();
   const outages: number[] = [];
-  for (const { type, target, outcome, reason, start } of operations) {
-    if (type !== 'read' || reason === DECLINED) continue;
+  for (const { type, target, outcome, reason, start, phase } of operations) {
+    if (type !== 'read' || reason === DECLINED || phase === 'calibration') continue;
     if (outcome !== 'ok' && answering.has(target)) outages.push(start);
     if (outcome === 'ok') answering.add(target);
     else answering.delete(target);

@@ -9,6 +9,7 @@ import { COPIES_DIFFER } from '../divergence.js';
 import type { ClientHistory, ClientOperation } from '../history.js';
 import { type HistoryQuestion, judgeClientHistory } from '../judge.js';
 import { findLostWrites } from '../lost-writes.js';
+import { findSlip } from '../slips.js';
 import type { Circumstances } from './circumstances.js';
 import { Excuses, isEmpty } from './excuses.js';
 import { type KeyHistory, followsWork, keyHistoriesOf } from './key-history.js';
@@ -37,10 +38,16 @@ export function judgeWorkload(
   question: HistoryQuestion,
   circumstances: Circumstances,
 ): WorkloadVerdict {
-  if (recorded.operations.some((each) => followsWork(each) && isAnsweredRead(each)))
-    return new Aftermath(recorded, question, circumstances).verdict();
-  const earlyEnds = recorded.isInterrupted ? [CLIENTS_ENDED.reason] : [];
-  return { history: recorded, anomaly: judgeClientHistory(recorded, question), earlyEnds };
+  const excuses = new Excuses(recorded, circumstances);
+  const verdict = recorded.operations.some((each) => followsWork(each) && isAnsweredRead(each))
+    ? new Aftermath(recorded, question, circumstances, excuses).verdict()
+    : {
+        history: recorded,
+        anomaly: judgeClientHistory(recorded, question),
+        earlyEnds: recorded.isInterrupted ? [CLIENTS_ENDED.reason] : [],
+      };
+  const slip = findSlip(verdict.history, question, verdict.anomaly, (span) => excuses.isCalm(span));
+  return slip === undefined ? verdict : { ...verdict, anomaly: slip };
 }
 
 class Aftermath {
@@ -48,12 +55,12 @@ class Aftermath {
   private readonly history: ClientHistory;
   private readonly keys: readonly KeyHistory[];
   private readonly takeovers = new Map<string | undefined, Cutoff>();
-  private readonly excuses: Excuses;
 
   constructor(
     recorded: ClientHistory,
     private readonly question: HistoryQuestion,
     private readonly circumstances: Circumstances,
+    private readonly excuses: Excuses,
   ) {
     const operations = [...recorded.operations];
     for (const key of keyHistoriesOf(recorded)) {
@@ -64,7 +71,6 @@ class Aftermath {
     }
     this.history = { ...recorded, operations: operations.sort((a, b) => a.end - b.end) };
     this.keys = keyHistoriesOf(this.history);
-    this.excuses = new Excuses(recorded, circumstances);
   }
 
   verdict(): WorkloadVerdict {

@@ -1,5 +1,6 @@
 // Accounts between which amounts are transferred.
 
+import { isAnsweredRead } from '../anomaly.js';
 import { findChangedSum } from '../conserved-sum.js';
 import { findDivergence } from '../divergence.js';
 import { type Json, sumOf } from '../history.js';
@@ -37,6 +38,10 @@ export const accounts: DataType<'transfer', 'conserved-sum'> = {
   resultOf: splitWords,
   contentOf,
   lags: (result, { first, hasClientReads }) => !hasClientReads && sumOf(result) !== sumOf(first),
+  doubtsOf: ({ operations }) =>
+    new Set(operations.filter(isAnsweredRead).map(({ result }) => canonical(result))).size === 1
+      ? ['all reads returned the same balances, so no transfer was seen to take effect']
+      : [],
   elle: () => ({
     options: '--model bank --allow-negative-balances',
     entryOf: ({ type, from = '', to = '', amount = 0, result }, _first, ifDone) =>

@@ -35,6 +35,8 @@ export interface DataType<Change extends string = string, Check extends string =
   changesOf?(operation: ClientOperation): ClientOperation[];
   /** Clauses about what a history that passes has left untested. */
   doubtsOf?(history: ClientHistory): string[];
+  /** For a type whose operations return nothing: a sign that they are written wrongly, in those before any fault. */
+  readonly slipOf?: (calm: readonly ClientOperation[], history: ClientHistory) => string | undefined;
   /** Whether the operation shows the data in the end; by default, a final read that was answered does. */
   readonly isFinal?: (operation: ClientOperation) => boolean;
   /** What a pass rests on beside its acknowledged changes, in place of the number of reads. */

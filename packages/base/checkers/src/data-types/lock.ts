@@ -1,8 +1,8 @@
 // Locks, which each client acquires, holds and releases.
 
 import { byKey } from '../anomaly.js';
-import type { ClientHistory } from '../history.js';
-import { contendedOf, findTwoHolders, holdsOf } from '../holders.js';
+import { type ClientHistory, DECLINED } from '../history.js';
+import { contendedOf, findTwoHolders, holdsOf, isNeverExclusive } from '../holders.js';
 import { type DataType, counted, drawWithValue } from './data-type.js';
 
 export const lock: DataType<'acquire' | 'release', 'mutual-exclusion'> = {
@@ -34,6 +34,10 @@ export const lock: DataType<'acquire' | 'release', 'mutual-exclusion'> = {
     if (handovers === 0) return ['the lock never went from one client to another'];
     return contended === 0 ? ['the lock was never contended: no acquire was declined or had to wait'] : [];
   },
+  slipOf: (calm, { operations, leaseNs }) =>
+    !operations.some(({ reason }) => reason === DECLINED) && isNeverExclusive(calm, leaseNs)
+      ? 'every acquire succeeded at once, even while another client held the lock; "ok" or "declined" must tell a refusal'
+      : undefined,
   elle: () => "elle-cli's mutex knows neither tokens nor leases, so it would blame a correct lock",
 };
 

@@ -36,7 +36,7 @@ export const queue: DataType<'enqueue' | 'dequeue', 'at-least-once' | 'exactly-o
   },
   doubtsOf: ({ operations, keys }) =>
     deliveriesOf(operations)
-      .filter(({ missing, blind }) => missing.length > 0 && missing.length <= blind.length)
+      .filter(({ missing, excused }) => missing.length > 0 && missing.length === excused)
       .map(({ missing, blind }) => {
         const name = keys.length > 1 ? ` of queue ${missing[0]!.key!}` : '';
         return (

@@ -27,10 +27,14 @@ export const transactions: DataType<never, IsolationLevel> = {
     (operation.statements ?? []).flatMap(([type, key, value]) =>
       type === 'append' ? [{ ...operation, type, key, value }] : [],
     ),
-  doubtsOf: ({ operations }) =>
-    hasConflict(operations)
+  doubtsOf({ operations }) {
+    const committed = operations.filter(({ outcome, phase }) => outcome === 'ok' && phase === undefined);
+    if (!committed.some(({ statements = [] }) => statements.some(([type]) => type === 'read')))
+      return ['no transaction with a read has committed, so isolation was not tested'];
+    return hasConflict(operations)
       ? []
-      : ['no transaction used a list while another one appended to it, so isolation was not tested'],
+      : ['no transaction used a list while another one appended to it, so isolation was not tested'];
+  },
   elle: () => ({
     options: '--model list-append',
     entryOf: ({ key, result, statements = [['read', key!, result as []]] }, firstOf, ifDone) => ({

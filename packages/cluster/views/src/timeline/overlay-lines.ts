@@ -42,7 +42,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
   FinalReadsDeferred: ({ workload }) => `the final reads of workload ${String(workload)} follow the last step`,
   FinalReadsOrdered: ({ workload }) => `the final reads of workload ${String(workload)} are due`,
-  InterimHistoryKept: ({ workload }) => `workload ${String(workload)} has handed over its history so far`,
+  InterimHistoryKept: ({ workload, history }) =>
+    `workload ${String(workload)} has ${history === '' ? 'ended its calibration' : 'handed over its history so far'}`,
   ReconnectStormSeen: ({ container, connections }) =>
     `reconnect storm: ${Number(connections)} connections of ${String(container)} have failed`,
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,

@@ -16,6 +16,7 @@ export interface RunningWorkload {
   /** The parts of its history that it has handed over, and when the first one came. */
   parts?: string[];
   readAt?: SimTime;
+  calibratedAt?: SimTime;
   /** When its final reads were ordered. */
   orderedAt?: SimTime;
 }
@@ -31,10 +32,13 @@ export class FinalReadOrders {
   readonly spentAt: Record<string, SimTime> = {};
   /** The rules with a count that are in force, and those of their named senders that still count. */
   private readonly counted = new Map<string, { readonly senders: Set<number>; readonly isTimed: boolean }>();
+  /** By the id of a counted rule that names no sender: the hosts on which it is still in force. */
+  private readonly unspent = new Map<string, Set<number>>();
   /** When containers ended that their restart policies started again. */
   readonly crashes: SimTime[] = [];
   /** The coming moments between steps, each with the index of the step that follows it. */
   private gaps: Gap[] = [];
+  private readonly calibrating: RunningWorkload[] = [];
   private busyUntil: SimTime = 0;
   private parent: { readonly orders: FinalReadOrders; readonly at: SimTime } | undefined;
   /** From then on a fork gives the orders. */
@@ -60,7 +64,15 @@ export class FinalReadOrders {
   /** The order that goes before the start of a checked workload. */
   defer(workload: RunningWorkload): Order {
     this.workloads.add(workload);
+    if (workload.step.workload!.calibrates) this.calibrating.push(workload);
     return orderOf('FinalReadsDeferred', workload, workload.startedAt);
+  }
+
+  /** A fault does not start before this time, which is NEVER while a workload calibrates its clients. */
+  earliestStartOf(step: Step): SimTime {
+    if (this.calibrating.length === 0 || !isFault(step)) return 0;
+    const latest = Math.max(...this.calibrating.map(({ calibratedAt = NEVER }) => calibratedAt));
+    return Math.min(NEVER, latest + Underlay.of(this.scenario.lab).lookaheadNs);
   }
 
   /** No step runs at this time, and the one with the index `next` follows. */
@@ -79,8 +91,10 @@ export class FinalReadOrders {
   }
 
   faultBegan({ rules, forNs }: FaultStep): void {
-    for (const { id, from } of rules.filter(({ count }) => count > 0)) {
+    for (const { id, from, inside } of rules.filter(({ count }) => count > 0)) {
       const senders = this.scenario.lab.nodes.flatMap(({ name }, node) => (from.includes(name) ? node : []));
+      const hosts = this.scenario.lab.nodes.flatMap(({ kind }, node) => (kind === 'host' ? node : []));
+      if (from.length === 0 && inside === undefined) this.unspent.set(id, new Set(hosts));
       this.counted.set(id, { senders: new Set(senders), isTimed: forNs !== undefined });
     }
   }
@@ -89,17 +103,25 @@ export class FinalReadOrders {
     const { id, workload, history } = body as unknown as { id: string; workload: string; history: string };
     if (body.type === 'InterimHistoryKept') {
       for (const each of [...this.workloads].filter(({ step }) => step.workload!.name === workload)) {
+        each.calibratedAt ??= at;
+        if (history === '') continue;
         (each.parts ??= []).push(history);
         each.readAt ??= at;
       }
     }
     if (this.workloads.size > 0 && isCrash(body)) this.crashes.push(at);
-    const senders = body.type === 'FaultRemoved' ? this.counted.get(id)?.senders : undefined;
+    if (body.type === 'FaultRemoved') this.faultRemoved(node, id, at);
+  }
+
+  private faultRemoved(node: number, id: string, at: SimTime): void {
+    const [senders, hosts] = [this.counted.get(id)?.senders, this.unspent.get(id)];
+    hosts?.delete(node);
+    if (hosts?.size === 0) this.spentAt[id] ??= at;
     // Each sender has a count of its own. Where the rule names none, some may never send such a message.
     senders?.delete(node);
     if (senders?.size !== 0) return;
     this.counted.delete(id);
-    this.spentAt[id] = at;
+    if (hosts === undefined) this.spentAt[id] = at;
     this.holdUntil(at + Underlay.of(this.scenario.lab).lookaheadNs);
   }
 
@@ -168,11 +190,13 @@ export function endOfSteps(
 /** A background command of which nobody expects anything may run for ever. */
 export const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
 
+const isFault = (step: Step): boolean =>
+  step.kind === 'fault' || (step.kind === 'command' && !step.workload && disturbs(step.command));
+
 const knownFaults = new WeakMap<readonly Step[], boolean>();
 
 /** It is asked in every window, so the answer is cached. */
 function hasFault(steps: readonly Step[]): boolean {
-  const isFault = (step: Step): boolean => step.kind === 'fault' || (step.kind === 'command' && disturbs(step.command));
   if (!knownFaults.has(steps)) knownFaults.set(steps, steps.some(isFault));
   return knownFaults.get(steps)!;
 }

@@ -208,7 +208,7 @@ export class ScenarioOperator implements Operator {
     const step = this.scenario.steps[this.next];
     if (step === undefined || this.freeAt === NEVER || this.isCutShort) return NEVER;
     for (const { step: each } of this.running.values()) if (awaits(step, each)) return NEVER;
-    return step.at !== undefined && step.at > this.freeAt ? step.at : this.freeAt;
+    return Math.max(step.at ?? 0, this.freeAt, this.finalReads.earliestStartOf(step));
   }
 
   private meanwhileAt(): SimTime {
@@ -243,10 +243,11 @@ export class ScenarioOperator implements Operator {
     return at;
   }
 
-  private limitOf({ startedAt, orderedAt, step: { workload } }: Running): SimTime {
+  private limitOf({ startedAt, orderedAt, calibratedAt, step: { workload } }: Running): SimTime {
     const { stepLimitNs } = this.scenario;
     if (workload?.finalReadsNs !== undefined) {
-      return orderedAt === undefined ? NEVER : orderedAt + stepLimitNs + workload.finalReadsNs;
+      const since = workload.calibrates && calibratedAt === undefined ? startedAt : orderedAt;
+      return since === undefined ? NEVER : since + stepLimitNs + workload.finalReadsNs;
     }
     return startedAt + stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
       + 2 * (workload?.test?.timeoutNs ?? 0);
@@ -354,6 +355,7 @@ export class ScenarioOperator implements Operator {
   private ended(running: Running, result: CommandResult, at: SimTime): void {
     const { step, index, readAt } = running;
     this.running.delete(index);
+    running.calibratedAt ??= at;
     const { workloads, spentAt, crashes } = this.finalReads;
     const ofWorkload = workloads.delete(running) && { spentAt: { ...spentAt }, crashes: [...crashes] };
     this.finalReads.holdUntil(at + this.distanceNs);

@@ -73,6 +73,8 @@ export interface Workload {
   readonly checksReadBack?: true;
   /** Set if its final reads wait for the scenario's last step: how long they may then take. */
   readonly finalReadsNs?: number;
+  /** It proves its operations before its work, and later faults wait for that. */
+  readonly calibrates?: true;
   /** Set for a workload with operations. */
   readonly source?: DataSource;
   /** Set if the command is one run of tests, which the operator repeats. */

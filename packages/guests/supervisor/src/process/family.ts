@@ -93,7 +93,7 @@ export class Family {
     let heir = this.parent;
     while (heir?.isSubreaper === false) heir = heir.parent;
     const first = this.process.container.processes.get(1);
-    if (first?.isInit === true) heir ??= first.family;
+    if (first?.isInit === true && !this.process.sys.hasSubreaper) heir ??= first.family;
     for (const child of [...this.children]) {
       child.parent = heir;
       child.exitSignal = SIGNAL.CHLD;

@@ -1,4 +1,4 @@
-// The clients of one workload, in the lab or in the test's own process. They stay until the lab ends, and read on order.
+// The clients of one workload, in the lab or in the test's own process. They stay to the end, and read on order.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type ClientHistory, type HistoryPart, joinHistoryParts } from '@netreel/checkers';
@@ -13,6 +13,7 @@ import type { OperationCall } from '../workload.js';
 
 export interface WorkloadLab {
   readonly seed: number;
+  readonly calibratesClients: boolean;
   readonly driver: Driver;
   /** The limit of a command. */
   readonly limitNs: number;
@@ -32,6 +33,9 @@ export abstract class Clients {
   protected output: ClientHistory | string | undefined;
   /** How often their final reads have come to an end. */
   private settlings = 0;
+  private hasCalibrated = false;
+  /** Names the leader of their group, if they run in the test. */
+  leader: (() => string | undefined) | undefined;
   private readonly parts: string[] = [];
 
   constructor(
@@ -49,6 +53,10 @@ export abstract class Clients {
 
   protected get hasSettled(): boolean {
     return this.settlings > 0;
+  }
+
+  get isCalibrating(): boolean {
+    return this.plan.calibrates === true && !this.hasCalibrated && !this.hasEnded;
   }
 
   get partCount(): number {
@@ -69,6 +77,8 @@ export abstract class Clients {
   }
 
   protected receive(part: string): void {
+    this.hasCalibrated = true;
+    if (part === '') return;
     this.parts.push(part);
     if ((JSON.parse(part) as HistoryPart).endsFinalReads === true) this.settlings++;
   }
@@ -129,6 +139,7 @@ export class ClientsInTest extends Clients {
     await new Promise<void>((resolve, reject) => {
       const ended = (history: ClientHistory): void => {
         this.output = history;
+        lab.driver.recheck();
         resolve();
       };
       startOperation(runClients(this.runtime(resolve), plan, seed), ended, reject);
@@ -156,6 +167,8 @@ export class ClientsInTest extends Clients {
       scenario: {
         isOver: () => false,
         awaitOrder: (ns) => awaited(this.awaitOrder(ns)),
+        followLeader: (_, leader) => (this.leader = leader),
+        endCalibration: () => this.receive(''),
         keepInterim: (part) => {
           this.receive(JSON.stringify(part));
           lab.driver.recheck();

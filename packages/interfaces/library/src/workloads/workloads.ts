@@ -8,11 +8,12 @@ import {
   judgeWorkload,
   silentTargetsOf,
 } from '@netreel/checkers';
-import type { Anomaly, CheckName } from '@netreel/checkers';
+import type { Anomaly, CheckName, Group } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
 import { dataSourceOf } from '@netreel/load';
 import { readCheckedWorkload } from '@netreel/scenario';
 import { MILLISECOND, MINUTE, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import type { FaultStep } from '@netreel/world';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import type { HistoryOperation } from '../history.js';
 import type { OperationCall, WorkloadOptions } from '../workload.js';
@@ -102,6 +103,7 @@ export class Workloads {
   async aroundCommand<T>(line: string, type: () => Promise<T>): Promise<T> {
     if (this.all.length === 0 || insideOperation.getStore()) return type();
     const { happenings } = this.lab.driver;
+    if (disturbs(line)) await this.calibrations();
     const disturbed = (): Workload[] => this.idle().filter(({ startedAt }) => happenings.isDisturbedSince(startedAt));
     // Reads right after a fault would use up its count of messages.
     const readers = this.followsFault ? [] : disturbs(line) ? this.idle() : disturbed();
@@ -116,11 +118,32 @@ export class Workloads {
     return result;
   }
 
-  /** The reads that must precede a fault; undefined if there are none. */
+  get groups(): Group[] {
+    return this.all.flatMap(({ clients }) => clients.plan.group ?? []);
+  }
+
+  /** The rules of a fault on `GROUP:leader`, for the member that leads now. */
+  async aimAtLeader(step: FaultStep): Promise<FaultStep['rules']> {
+    const { group } = step.leader!;
+    const workload = this.all.filter(({ clients }) => clients.plan.group?.name === group).at(-1)!;
+    const leader = workload.clients.leader?.();
+    const rules = await this.lab.driver.ask<FaultStep['rules']>((operator, end) =>
+      operator.aimAtLeader(step, leader, end),
+    );
+    if (rules.length === 0) this.warn(workload, `a fault hit nothing, since no leader of ${group} was known`);
+    return rules;
+  }
+
+  /** The calibrations and reads that must precede a fault; undefined if there are none. */
   beforeFault(): Promise<void> | undefined {
     this.followsFault = true;
     const readers = this.idle().filter(({ mayHaveChanged }) => mayHaveChanged);
-    return readers.length > 0 ? this.readNow(readers) : undefined;
+    return readers.length > 0 ? this.readNow(readers).then(() => this.calibrations()) : this.calibrations();
+  }
+
+  private calibrations(): Promise<void> | undefined {
+    const areOver = (): boolean => !this.all.some(({ clients }) => clients.isCalibrating);
+    return areOver() ? undefined : this.lab.driver.waitUntil(areOver, this.lab.limitNs);
   }
 
   /** Counts a wait or a command of the test as open until it has ended. */
@@ -159,8 +182,20 @@ export class Workloads {
 
   private read(options: WorkloadOptions): Workload {
     const functions: Functions = new Map();
-    const { model, name = 'workload', from, keepAlive, ...rest } = options;
-    const written = { name, from: from ?? 'test', ...asWritten({ 'keep-alive': keepAlive, ...rest }, functions) };
+    const {
+      model,
+      name = 'workload',
+      from,
+      keepAlive,
+      finalRead,
+      calibrate = this.lab.calibratesClients,
+      ...rest
+    } = options;
+    const written = {
+      name,
+      from: from ?? 'test',
+      ...asWritten({ 'keep-alive': keepAlive, 'final-read': finalRead, calibrate, ...rest }, functions),
+    };
     const { plan: unlinked, check } = readCheckedWorkload(written, model !== undefined);
     const plan = { ...unlinked, link: `${name}#${this.all.length + 1}` };
     if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {

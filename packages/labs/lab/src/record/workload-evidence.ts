@@ -42,7 +42,7 @@ export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepR
 
 /** Such as `18 acknowledged writes, 13 during a fault, and 4 reads; the final reads of a, b agreed for 30s`. */
 export function describeEvidence(evidence: Evidence, history: ClientHistory, demandsAgreement: boolean): string {
-  const { acknowledged, duringFaults, reads, targets, unchangedNs } = evidence;
+  const { acknowledged, duringFaults, reads, targets, isLocal, unchangedNs } = evidence;
   const { noun, isOpaque, hasNoRead, summary } = DATA_TYPES[history.data];
   const changes = `${counted(acknowledged, `acknowledged ${noun}`)}, ${duringFaults} during a fault`;
   const work = summary ? `${changes}; ${summary(history)}` : `${changes}, and ${counted(reads, 'read')}`;
@@ -52,9 +52,13 @@ export function describeEvidence(evidence: Evidence, history: ClientHistory, dem
     const where = targets.length === 0 ? '' : ` on ${targets.join(', ')}`;
     return `${work}; after the final drain, none came${where} for ${writeDuration(seconds * SECOND)}`;
   }
-  const copies = targets.length === 0 ? 'the final reads' : `the final reads of ${targets.join(', ')}`;
+  // Several targets may all have passed on the answer of one leader.
+  const where = targets.length > 1 && !isLocal ? 'through' : 'of';
+  const copies = targets.length === 0 ? 'the final reads' : `the final reads ${where} ${targets.join(', ')}`;
   const hasAgreed = demandsAgreement && !isOpaque && seconds > 0;
-  return `${work}; ${copies} ${hasAgreed ? `agreed for ${writeDuration(seconds * SECOND)}` : 'were answered'}`;
+  if (!hasAgreed) return `${work}; ${copies} were answered`;
+  const subject = where === 'through' ? `the answers through ${targets.join(', ')}` : copies;
+  return `${work}; ${subject} agreed for ${writeDuration(seconds * SECOND)}`;
 }
 
 /** Clauses about the faults and the targets that kept the final reads from seeing a whole cluster. */

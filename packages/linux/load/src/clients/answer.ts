@@ -18,6 +18,12 @@ export interface Answer {
   readonly text: string;
   /** The standard error, or the message of an exception. */
   readonly errorText: string;
+  /** What a session printed after the line that is its answer. */
+  readonly surplus?: string;
+  /** The server says that the session is inside a transaction. */
+  readonly isInTransaction?: boolean;
+  /** A member has read its own replica. */
+  readonly isLocal?: boolean;
 }
 
 export interface NoAnswer {
@@ -43,6 +49,9 @@ const ERROR_REPLY = new RegExp(
   'm',
 );
 
+/** PostgreSQL's warning that a commit is only local (syncrep.c), after which it still reports a success. */
+const UNREPLICATED = /^WARNING\b.* wait for synchronous replication/m;
+
 /** An operation is `failed` only on evidence that it had no effect. Whatever else is no success is `unknown`. */
 export function completionOf(reply: Reply, operation: OperationPlan, plan: ClientsPlan): Completion {
   if ('reason' in reply) {
@@ -58,6 +67,7 @@ export function completionOf(reply: Reply, operation: OperationPlan, plan: Clien
 
 function completionOfAnswer(reply: Answer, operation: OperationPlan, plan: ClientsPlan): Completion {
   const matches = (pattern: AnswerPattern): boolean => isMatch(pattern, reply);
+  if (UNREPLICATED.test(reply.errorText)) return { outcome: 'unknown', reason: shortened(reply.errorText) };
   if (operation.declined.some(matches)) return { outcome: 'failed', reason: DECLINED };
   if (operation.failed.some(matches)) return { outcome: 'failed', reason: reasonOf(reply, operation) };
   const isAbsent = operation.absent.some(matches);

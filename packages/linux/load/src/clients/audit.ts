@@ -4,7 +4,7 @@ import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
 import { type ClientOperation, DATA_TYPES, type Unfinished } from '@netreel/checkers';
 import { LATE } from '../reasons.js';
 import { shortened } from './answer.js';
-import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
+import { type ClientsPlan, FINAL_READ, type OperationPlan, usesPlaceholder } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
 import { dialectOf } from './sessions/dialects.js';
@@ -17,7 +17,8 @@ export type Key = string | undefined;
 
 export class Audit {
   readonly keys: readonly Key[];
-  private readonly targets: readonly (string | undefined)[];
+  /** The operation of the reads after the work. */
+  readonly finalRead: OperationPlan;
 
   constructor(
     private readonly runtime: ClientRuntime,
@@ -26,7 +27,7 @@ export class Audit {
     private readonly recorder: Recorder,
   ) {
     this.keys = DATA_TYPES[plan.data].spansKeys ? [undefined] : plan.keys;
-    this.targets = plan.targets.length > 0 && usesPlaceholder(read, 'target') ? plan.targets : [undefined];
+    this.finalRead = plan.operations.find(({ type }) => type === FINAL_READ) ?? read;
   }
 
   /**
@@ -34,7 +35,8 @@ export class Audit {
    * workload cannot go on.
    */
   *readFirst(): Operation<Unfinished | undefined> {
-    const { runtime, plan, targets } = this;
+    const { runtime, plan } = this;
+    const targets = this.targetsOf(this.read);
     const { answer } = DATA_TYPES[plan.data];
     let attempt = 0;
     for (const key of this.keys) {
@@ -57,12 +59,12 @@ export class Audit {
   /** Reads these keys on all targets. A target that is silent twice in a row is not asked for the remaining keys. */
   *readAll(keys: readonly Key[]): Operation<Map<Key, ClientOperation[]>> {
     // Without autocommit, a transaction's `read` begins a transaction, and its session would keep that snapshot.
-    if (this.plan.data === 'transactions') this.runtime.closeSessions?.();
+    if (this.plan.data === 'transactions') yield* this.runtime.closeSessions?.() ?? [];
     const reads = new Map(keys.map((key) => [key, [] as ClientOperation[]]));
-    for (const target of this.targets) {
+    for (const target of this.targetsOf(this.finalRead)) {
       let silences = 0;
       for (const key of keys) {
-        const read = yield* this.readOnce(key, target);
+        const read = yield* this.readOnce(key, target, true);
         reads.get(key)!.push(read);
         silences = read.reason === LATE ? silences + 1 : 0;
         if (silences === 2) break;
@@ -71,12 +73,19 @@ export class Audit {
     return reads;
   }
 
-  private readOnce(key: Key, target: string | undefined): Operation<ClientOperation> {
-    return this.recorder.perform(this.runtime, 0, {
+  private targetsOf(operation: OperationPlan): readonly (string | undefined)[] {
+    const { targets } = this.plan;
+    return targets.length > 0 && usesPlaceholder(operation, 'target') ? targets : [undefined];
+  }
+
+  private readOnce(key: Key, target: string | undefined, isFinal?: true): Operation<ClientOperation> {
+    const call = {
       type: 'read',
       ...(target === undefined ? {} : { target }),
       ...(key === undefined ? {} : { key }),
-    });
+      ...(isFinal && { wantsLocal: isFinal }),
+    };
+    return this.recorder.perform(this.runtime, 0, call, isFinal ? this.finalRead : this.read);
   }
 }
 

@@ -13,7 +13,8 @@ export function spawnLine(sys: Sys, line: string, secrets: readonly string[], op
   const words = /[*?[]/.test(line) && sys.has('sh') ? undefined : plainCommand(line)?.map(({ text }) => text);
   const argv = words !== undefined && (sys.has(words[0] ?? '') || !sys.has('sh')) ? words : ['sh', '-c', line];
   const env = new Map([...sys.env, ...secrets.map((name) => [name, sys.privateVariable(name) ?? ''] as const)]);
-  return sys.spawn(argv, { ...options, newGroup: true, env }) ?? `${argv[0]!}: not found`;
+  // PostgreSQL as process 1 would take a killed orphan for a crash of its own.
+  return sys.spawn(argv, { ...options, newGroup: true, hasSubreaper: true, env }) ?? `${argv[0]!}: not found`;
 }
 
 export function* byCommand(sys: Sys, line: string, until: SimTime, secrets: readonly string[] = []): Operation<Reply> {

@@ -16,16 +16,34 @@ import { zookeeper } from './protocols/zookeeper.js';
 import { type Call, filledFor, placeholdersOf } from './runtime.js';
 
 const CLIENTS = { amqp, nats, redis, zookeeper };
+const USUAL_PORTS = { amqp: 5672, nats: 4222, redis: 6379, zookeeper: 2181 };
 
+/** Redis and ZooKeeper read locally anyway, and AMQP cannot. Where NATS cannot do so in time, its leader answers. */
 export function* byProtocol(
   sys: Sys,
   plan: ClientsPlan,
-  { scheme, user, password, address, path, options = {} }: ProtocolOperation,
+  operation: ProtocolOperation,
   call: Call,
   until: SimTime,
 ): Operation<Reply> {
+  const { scheme, address } = operation;
+  const isLocal = call.wantsLocal === true && scheme !== 'amqp' && !address.includes(',');
+  const reply = yield* converse(sys, plan, operation, { ...call, isLocal }, until);
+  if (!isLocal || scheme !== 'nats' || !('reason' in reply) || !reply.wasSent) return reply;
+  return yield* converse(sys, plan, operation, { ...call, isLocal: false }, sys.now() + plan.timeoutNs);
+}
+
+function* converse(
+  sys: Sys,
+  plan: ClientsPlan,
+  { scheme, user, password, address, path, options = {} }: ProtocolOperation,
+  call: Call & { readonly isLocal: boolean },
+  until: SimTime,
+): Operation<Reply> {
   const values = placeholdersOf(call, plan);
-  const socket = yield* connectTo(sys, filledFor(call, plan, address), until);
+  const socket = yield* firstOf(sys, filledFor(call, plan, address), until, (server, by) =>
+    connectTo(sys, server, by, USUAL_PORTS[scheme]),
+  );
   if (typeof socket === 'string') return { reason: socket, wasSent: false };
   const filled = (part: string): string => loginPart(sys, part, plan.session?.secrets ?? []);
   const connection = new Connection(sys, socket, until);
@@ -39,14 +57,15 @@ export function* byProtocol(
       user: filled(user),
       password: filled(password),
       path: filled(path),
-      copies: plan.group?.members.length ?? Math.max(1, DATA_TYPES[plan.data].hasNoRead ? plan.targets.length : 1),
+      copies: Math.max(1, plan.targets.length, address.split(',').length),
       options: Object.fromEntries(
         Object.entries(options).map(([key, text]) => [key, utf8(filledFor(call, plan, text))]),
       ),
       timeoutNs: plan.timeoutNs,
       isAudit: call.client === 0,
+      isLocal: call.isLocal,
     });
-    return { status: 0, text: JSON.stringify(found), errorText: '' };
+    return { status: 0, text: JSON.stringify(found), errorText: '', isLocal: call.isLocal };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const { mayHaveEffect, received } = connection;
@@ -56,15 +75,24 @@ export function* byProtocol(
   }
 }
 
-/** A text says why there is no connection to `server`, which is HOST:PORT, or HOST if there is a `usualPort`. */
-export function* connectTo(
+/** Tries a URL's servers in turn, each with its share of the time. A text says why the last one failed. */
+export function* firstOf<Opened extends object>(
   sys: Sys,
-  server: string,
+  address: string,
   until: SimTime,
-  usualPort?: number,
-): Operation<TcpSocket | string> {
-  const address = /:\d+$/.test(server) ? server : usualPort && `${server}:${usualPort}`;
-  const place = address ? parseAddress(`http://${address}/`) : undefined;
+  open: (server: string, until: SimTime) => Operation<Opened | string>,
+): Operation<Opened | string> {
+  for (const servers = address.split(','); ;) {
+    const shareNs = Math.floor((until - sys.now()) / servers.length);
+    const opened = yield* open(servers.shift()!, sys.now() + shareNs);
+    if (typeof opened !== 'string' || servers.length === 0) return opened;
+  }
+}
+
+/** A text says why there is no connection to `server`, which is HOST:PORT or HOST. */
+export function* connectTo(sys: Sys, server: string, until: SimTime, usualPort: number): Operation<TcpSocket | string> {
+  const address = /:\d+$/.test(server) ? server : `${server}:${usualPort}`;
+  const place = parseAddress(`http://${address}/`);
   return place === undefined ? `Expected HOST:PORT, not ${server}` : yield* new Dialer().connect(sys, place, until);
 }
 

@@ -2,6 +2,7 @@
 
 import { MICROSECOND, type Operation, RandomStream, type SimTime, formatTime, pausedNs } from '@netreel/sim';
 import { Audit, RETRY_NS } from './audit.js';
+import { calibrate } from './calibration.js';
 import { Drain } from './drain.js';
 import { type LastReads, type Workers, runToEnd } from './ending.js';
 import { FinalReads } from './final-reads.js';
@@ -26,8 +27,12 @@ import type { ClientRuntime } from './runtime.js';
 const BURST_NS = 200 * MICROSECOND;
 
 /** Runs the workload and returns its history. Its draws follow from `seed`. */
-export function runClients(runtime: ClientRuntime, plan: ClientsPlan, seed: number): Operation<ClientHistory> {
-  const recorder = new Recorder(plan);
+export function runClients(
+  runtime: ClientRuntime,
+  plan: ClientsPlan,
+  seed: number,
+  recorder = new Recorder(plan),
+): Operation<ClientHistory> {
   return runToEnd(
     runtime,
     plan.group ? new GroupClients(runtime, plan, recorder) : new Clients(runtime, plan, recorder, seed),
@@ -77,6 +82,7 @@ class Clients implements Workers {
     const unread = audit === undefined ? undefined : yield* audit.readFirst();
     if (unread !== undefined) return unread;
     for (const operation of recorder.operations) this.generator.observe(operation);
+    yield* calibrate(runtime, plan, recorder, this.generator);
 
     const beganAt = runtime.now();
     const ended = yield* runtime.together(
@@ -163,7 +169,7 @@ class Clients implements Workers {
   *insistOnChange(isOver: () => boolean): Operation<Unfinished | undefined> {
     const { runtime, plan, recorder } = this;
     const isChange = (operation: ClientOperation): boolean => changesOf(plan.data, operation).length > 0;
-    if (recorder.operations.some((each) => each.outcome === 'ok' && isChange(each))) return undefined;
+    if (recorder.operations.some((each) => each.outcome === 'ok' && !each.phase && isChange(each))) return undefined;
     const draws = new RandomStream(this.seed, 'client/0');
     const changes = this.drawn.filter(({ type }) => leavesChange(DATA_TYPES[plan.data], type));
     const count = Math.max(1, plan.targets.length);

@@ -37,8 +37,8 @@ export interface Workers {
 }
 
 /** The longest time after the scenario's end: the first reads may have begun late, and a change may be missing. */
-export const finalReadsNsOf = ({ recoverNs, settleNs = 0, holdNs = 0 }: ClientsPlan): number =>
-  2 * HEALING_MAX_NS + 4 * recoverNs + 2 * (settleNs + holdNs);
+export const finalReadsNsOf = ({ recoverNs, settleNs = 0, holdNs = 0, calibrates }: ClientsPlan): number =>
+  2 * HEALING_MAX_NS + (calibrates ? 7 : 4) * recoverNs + 2 * (settleNs + holdNs);
 
 export function* runToEnd(
   runtime: ClientRuntime,
@@ -80,10 +80,10 @@ class Ending {
   *serveOrders(test: ScenarioLink): Operation<never> {
     for (;;) {
       this.report(yield* this.settle(), true);
-      this.runtime.closeSessions?.();
+      yield* this.runtime.closeSessions?.() ?? [];
       while ((yield* test.awaitOrder(NEVER)) === 'read') {
         yield* this.readAgain();
-        this.runtime.closeSessions?.();
+        yield* this.runtime.closeSessions?.() ?? [];
       }
     }
   }

@@ -65,7 +65,7 @@ export class FinalReads implements LastReads {
     const until = beganAt + this.plan.recoverNs;
     for (let open = this.audit.keys; ;) {
       yield* this.pass(open);
-      open = this.behind(open);
+      open = this.audit.finalRead !== this.audit.read && this.differ ? open : this.behind(open);
       this.wasUpToDate = open.length === 0;
       if (open.length === 0 || this.runtime.now() >= until || isOver()) return this.silence();
       yield* this.pause(beganAt, until);

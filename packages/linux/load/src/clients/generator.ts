@@ -32,8 +32,12 @@ export class OperationGenerator {
       seen: this.seen.get(key) ?? null,
       types: choices.map(({ type }) => type),
       below: (bound) => draws.below(bound),
-      newValue: () => (this.withValue.has(operation) ? { value: ++this.lastValue } : {}),
+      newValue: () => (this.withValue.has(operation) ? { value: this.newValue() } : {}),
     });
+  }
+
+  newValue(): number {
+    return ++this.lastValue;
   }
 
   private nextKeys(): readonly string[] {

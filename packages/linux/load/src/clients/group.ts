@@ -11,8 +11,10 @@ import {
 } from '@netreel/checkers';
 import { type Operation, SECOND, type SimTime, pausedNs } from '@netreel/sim';
 import { Audit, RETRY_NS } from './audit.js';
+import { calibrate } from './calibration.js';
 import type { Workers } from './ending.js';
 import { FinalReads } from './final-reads.js';
+import { OperationGenerator } from './generator.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
@@ -34,7 +36,7 @@ export class GroupClients implements Workers {
   private readonly first: Client;
   private readonly leaders: GroupHistory['leaders'][number][] = [];
   private leader: string | undefined;
-  private lastValue = 0;
+  private readonly generator: OperationGenerator;
   private acknowledgedAt: SimTime = 0;
   /** Whether a write after the work has been acknowledged. */
   private hasLastWrite = false;
@@ -45,6 +47,7 @@ export class GroupClients implements Workers {
     private readonly plan: ClientsPlan,
     private readonly recorder: Recorder,
   ) {
+    this.generator = new OperationGenerator(plan);
     this.first = { number: 1, targets: [...plan.targets] };
     this.audit = new Audit(
       runtime,
@@ -97,9 +100,8 @@ export class GroupClients implements Workers {
     const { runtime, plan, recorder } = this;
     const unread = yield* this.audit.readFirst();
     if (unread !== undefined) return unread;
-    for (const value of [recorder.operations.at(-1)!.result].flat()) {
-      if (typeof value === 'number') this.lastValue = Math.max(this.lastValue, Math.ceil(value));
-    }
+    this.generator.observe(recorder.operations.at(-1)!);
+    yield* calibrate(runtime, plan, recorder, this.generator);
     for (const until = runtime.now() + plan.recoverNs; ; yield* runtime.sleep(RETRY_NS)) {
       const { outcome, reason } = yield* this.writeAnywhere();
       if (outcome === 'ok') break;
@@ -149,7 +151,7 @@ export class GroupClients implements Workers {
   }
 
   private *write(runtime: ClientRuntime, { number, targets }: Client, roundAt?: SimTime): Operation<ClientOperation> {
-    const [target, key, value] = [targets[0]!, this.plan.keys[0]!, ++this.lastValue];
+    const [target, key, value] = [targets[0]!, this.plan.keys[0]!, this.generator.newValue()];
     const done = yield* this.recorder.perform(runtime, number, { type: 'add', target, key, value });
     const skewNs = runtime.trueNow() - runtime.now();
     this.recorder.record(roundAt === undefined ? done : { ...done, roundAt: roundAt + skewNs });

@@ -11,6 +11,7 @@ import { byHttp } from './by-http.js';
 import { byProtocol } from './by-protocol.js';
 import { runClients } from './clients.js';
 import type { ClientHistory } from '@netreel/checkers';
+import type { Exchanges } from './exchanges.js';
 import type { ClientsPlan } from './plan.js';
 import { Recorder } from './recorder.js';
 import { type ClientRuntime, type ScenarioLink, filledFor } from './runtime.js';
@@ -19,28 +20,41 @@ import { TransactionClient } from './sessions/transaction.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
 export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<ClientHistory> {
+  const recorder = new Recorder(plan);
+  const { exchanges } = recorder;
+  reportIgnored(sys, plan);
   const names = plan.operations.flatMap(({ transport }) => (transport.kind === 'function' ? [transport] : []));
   const functions = new FunctionHost(names);
   const problem = names.length === 0 ? undefined : yield* functions.start(sys, sys.now() + plan.recoverNs);
-  if (problem !== undefined)
-    return new Recorder(plan).history({ kind: 'the functions cannot be loaded', detail: problem });
+  if (problem !== undefined) return recorder.history({ kind: 'the functions cannot be loaded', detail: problem });
   const sessions = new Sessions(sys, new HttpTransport(sys, plan), plan.session);
   const pool = new SessionPool(sys, plan);
   const transaction = plan.operations.map(({ transport }) => transport).find(({ kind }) => kind === 'transaction');
   const failure = yield* transaction?.kind === 'transaction'
-    ? new TransactionClient(sys, plan, pool, transaction).setUp()
+    ? new TransactionClient(sys, plan, pool, transaction, exchanges).setUp()
     : sessions.setUp({ target: plan.targets[0] ?? '', client: '0', id: `${plan.name}-0` });
-  const runtime = { ...runtimeOf(sys, plan, { functions, sessions, pool }), scenario: scenarioLinkOf(sys, plan) };
+  const runtime = {
+    ...runtimeOf(sys, plan, { functions, sessions, pool, exchanges }),
+    scenario: scenarioLinkOf(sys, plan),
+  };
   const history =
-    failure === undefined ? yield* runClients(runtime, plan, sys.draws.word()) : new Recorder(plan).history(failure);
-  pool.close();
+    failure === undefined ? yield* runClients(runtime, plan, sys.draws.word(), recorder) : recorder.history(failure);
+  yield* pool.end();
   return history;
+}
+
+function reportIgnored(sys: Sys, { name, operations }: ClientsPlan): void {
+  const urls = operations.map(({ transport }) => (transport.kind === 'line' ? transport.session : transport));
+  const ignored = new Set(urls.flatMap((url) => ('ignored' in url ? url.ignored : [])));
+  if (ignored.size > 0)
+    sys.caveat('no-effect', `the client of workload ${name} ignores ${[...ignored].join(', ')} in its URL`);
 }
 
 /** All processes share the functions and the HTTP sessions. Each has a pool of its own. */
 interface Transports {
   readonly functions: FunctionHost;
   readonly sessions: Sessions;
+  readonly exchanges: Exchanges;
   readonly pool: SessionPool;
 }
 
@@ -61,11 +75,12 @@ function scenarioLinkOf(sys: Sys, { name, link = name }: ClientsPlan): ScenarioL
       return hasArrived && latest;
     },
     keepInterim: (part) => workloads.keepInterim(link, `${JSON.stringify(part)}\n`),
+    endCalibration: () => workloads.keepInterim(link, ''),
     followLeader: (group, leader) => workloads.followLeader(group, leader),
   };
 }
 
-function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool }: Transports): ClientRuntime {
+function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exchanges }: Transports): ClientRuntime {
   return {
     now: () => sys.now(),
     trueNow: () => sys.trueNow(),
@@ -77,17 +92,18 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool }: T
       if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
       if (transport.kind === 'protocol') return byProtocol(sys, plan, transport, call, until);
       if (transport.kind === 'line') return pool.send(transport, call, until);
-      if (transport.kind === 'transaction') return new TransactionClient(sys, plan, pool, transport).run(call, until);
+      if (transport.kind === 'transaction')
+        return new TransactionClient(sys, plan, pool, transport, exchanges).run(call, until);
       return byCommand(sys, filledFor(call, plan, transport.line), until, plan.session?.secrets);
     },
-    closeSessions: () => pool.close(),
+    closeSessions: () => pool.end(),
     *together(tasks) {
       const children = tasks.map((task) =>
         sys.fork(
           function* (own) {
             const ownPool = new SessionPool(own, plan);
-            yield* task(runtimeOf(own, plan, { functions, sessions, pool: ownPool }));
-            ownPool.close();
+            yield* task(runtimeOf(own, plan, { functions, sessions, pool: ownPool, exchanges }));
+            yield* ownPool.end();
             return 0;
           },
           ['load', 'client'],

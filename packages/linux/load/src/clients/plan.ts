@@ -20,6 +20,8 @@ export interface ProtocolOperation {
   readonly path: string;
   /** The parameters of its URL. */
   readonly options?: Readonly<Record<string, string>>;
+  /** The names of those that have no effect. */
+  readonly ignored?: readonly string[];
 }
 
 /** A program that reads operations from its standard input. */
@@ -39,6 +41,12 @@ export interface DatabaseLogin {
   readonly database: string;
   /** Statements that begin each connection. */
   readonly opening?: string;
+  /** Further parameters of PostgreSQL's start-up message. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** libpq's `target_session_attrs`: which of the servers in `address` will do. */
+  readonly serverKind?: 'read-write' | 'read-only' | 'primary' | 'standby';
+  /** The parameters of its URL that have no effect. */
+  readonly ignored?: readonly string[];
 }
 
 export type SessionSource = ClientProgram | DatabaseLogin;
@@ -68,6 +76,9 @@ export type Transport =
   | TransactionOperation
   | { readonly kind: 'command'; readonly line: string }
   | { readonly kind: 'function'; readonly file: string; readonly name: string };
+
+/** The operation that reads a member's own replica after the work, in place of `read`. */
+export const FINAL_READ = 'final-read';
 
 export interface OperationPlan {
   /** `read`, a change of the data type, `transaction`, or a name from the user's model. */
@@ -103,6 +114,8 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly forNs: number;
   /** No operation begins in this time, which `forNs` does not count. */
   readonly pause?: Pauses;
+  /** One client proves the operations before the work. */
+  readonly calibrates?: true;
   /** The final reads do not wait for acknowledged changes. */
   readonly mayForget?: true;
   readonly timeoutNs: number;

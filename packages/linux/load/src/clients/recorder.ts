@@ -2,35 +2,56 @@
 
 import type { Operation } from '@netreel/sim';
 import { completionOf } from './answer.js';
-import type { ClientHistory, ClientOperation, HistoryPart, Invocation, Unfinished } from '@netreel/checkers';
+import type {
+  CalibrationResult,
+  ClientHistory,
+  ClientOperation,
+  HistoryPart,
+  Invocation,
+  Unfinished,
+} from '@netreel/checkers';
 import type { LastReads } from './ending.js';
-import type { ClientsPlan } from './plan.js';
-import type { ClientRuntime } from './runtime.js';
+import { Exchanges } from './exchanges.js';
+import { type ClientsPlan, FINAL_READ } from './plan.js';
+import type { Call, ClientRuntime } from './runtime.js';
 
 /** One record of the run has to hold the history. */
 const HISTORY_LENGTH_MAX = 16 * 1_048_576;
 
 export class Recorder {
   readonly operations: ClientOperation[] = [];
+  calibration: CalibrationResult | undefined;
   private length = 0;
   private invoked = 0;
   private handedOver = 0;
 
-  constructor(private readonly plan: ClientsPlan) {}
+  constructor(
+    private readonly plan: ClientsPlan,
+    readonly exchanges = new Exchanges(plan),
+  ) {}
 
   get isFull(): boolean {
     return this.length > HISTORY_LENGTH_MAX;
   }
 
   /** Returns the operation once it has ended. The caller records it. */
-  *perform(runtime: ClientRuntime, client: number, invocation: Invocation): Operation<ClientOperation> {
-    const { plan } = this;
-    const operation = plan.operations.find(({ type }) => type === invocation.type)!;
+  *perform(
+    runtime: ClientRuntime,
+    client: number,
+    { wantsLocal, ...invocation }: Invocation & Pick<Call, 'wantsLocal'>,
+    operation = this.plan.operations.find(({ type }) => type === invocation.type)!,
+  ): Operation<ClientOperation> {
+    const { plan, exchanges } = this;
     const start = runtime.trueNow();
-    const call = { ...invocation, client, id: `${plan.name}-${++this.invoked}` };
+    const call = { ...invocation, client, id: `${plan.name}-${++this.invoked}`, ...(wantsLocal && { wantsLocal }) };
     const reply = yield* runtime.send(operation, call, runtime.now() + plan.timeoutNs);
-    const completion = 'outcome' in reply ? reply : completionOf(reply, operation, plan);
-    return { client, ...invocation, start, end: runtime.trueNow(), ...completion };
+    const times = { client, ...invocation, start, end: runtime.trueNow() };
+    if ('outcome' in reply) return { ...times, ...reply };
+    const completion = completionOf(reply, { ...operation, type: invocation.type }, plan);
+    exchanges.note(operation, call, reply, completion);
+    const oddExchange = exchanges.ifOdd(operation, call, reply, completion);
+    const isLocal = operation.type === FINAL_READ || ('isLocal' in reply && reply.isLocal);
+    return { ...times, ...completion, ...(isLocal && { isLocal }), ...(oddExchange && { oddExchange }) };
   }
 
   record(operation: ClientOperation): void {
@@ -57,6 +78,8 @@ export class Recorder {
       timeoutNs,
       ...(leaseNs !== undefined && { leaseNs }),
       operations,
+      exchanges: this.exchanges.samples(),
+      ...(this.calibration && { calibration: this.calibration }),
       ...(unfinished !== undefined && { unfinished }),
       ...(finalReads?.settling && { settling: finalReads.settling }),
     };

@@ -11,6 +11,8 @@ import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, fillPlace
 export interface Call extends Invocation {
   readonly client: number;
   readonly id: string;
+  /** Set on a read after the work, which a member should answer from its own replica. */
+  readonly wantsLocal?: true;
 }
 
 export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
@@ -40,7 +42,7 @@ export interface ClientRuntime {
   /** Carries out one operation, and gives up at `until`. One of several requests judges its own answers. */
   send(operation: OperationPlan, call: Call, until: SimTime): Operation<Reply | Completion>;
   /** Ends the sessions that `send` has kept open. */
-  closeSessions?(): void;
+  closeSessions?(): Operation<void>;
   /** Runs all tasks at the same time. Returns how one was ended, unless all came to their end. */
   together(tasks: readonly ((own: ClientRuntime) => Operation<void>)[]): Operation<string | undefined>;
   /** When each fault that is in force will end, by the lab's clock. */
@@ -57,6 +59,8 @@ export interface ScenarioLink {
   awaitOrder(ns: number): Operation<ReadOrder | undefined>;
   /** Hands over the next part of the history, which counts if the workload cannot come to its end. */
   keepInterim(part: HistoryPart): void;
+  /** Lets the scenario's faults begin. */
+  endCalibration?(): void;
   /** Hands over the function that names a group's present leader, for the faults that hit it. */
   followLeader?(group: string, leader: () => string | undefined): void;
 }

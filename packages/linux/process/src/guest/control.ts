@@ -9,6 +9,8 @@ import type { CutOffs } from './cut-offs.js';
 
 /** A process from the kernel's side. */
 export interface ProcessControl extends Sys, Omit<PidEntry, 'onEnd'> {
+  /** Whether a simulated ancestor reaps its orphans, in place of process 1. */
+  readonly hasSubreaper: boolean;
   /** Gives out ids, also for threads, and finds processes by them. */
   readonly namespace: Pick<PidNamespace, 'next' | 'find' | 'targets'>;
   groupId: number;

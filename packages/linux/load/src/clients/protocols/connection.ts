@@ -24,6 +24,8 @@ export interface Order {
   readonly timeoutNs: number;
   /** Whether it is an operation before or after the clients' work. */
   readonly isAudit: boolean;
+  /** A read must come from the member's own replica. */
+  readonly isLocal: boolean;
 }
 
 /** Ends an operation that has not succeeded. */

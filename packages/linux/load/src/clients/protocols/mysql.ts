@@ -8,9 +8,11 @@ import type { Draw, QueryResult, SqlLogin, SqlProtocol } from './sql.js';
 /** LONG_PASSWORD, PROTOCOL_41, TRANSACTIONS, SECURE_CONNECTION, MULTI_STATEMENTS, MULTI_RESULTS and PLUGIN_AUTH. */
 const CAPABILITIES = 0x1 | 0x200 | 0x2000 | 0x8000 | 0x1_0000 | 0x2_0000 | 0x8_0000;
 const CONNECT_WITH_DB = 0x8;
+const IN_TRANSACTION = 0x1;
 const MORE_RESULTS_EXISTS = 0x8;
 const PACKET_MAX = 0xff_ffff;
 const UTF8MB4 = '\x2d';
+const COM_QUIT = '\x01';
 const COM_QUERY = '\x03';
 /** The first bytes of packets. EOF also asks for another plugin during the login. */
 const [OK, MORE_DATA, NULL, EOF, ERR] = ['\0', '\x01', '\xfb', '\xfe', '\xff'];
@@ -22,7 +24,7 @@ const RESPONSES = new Map([
   ['caching_sha2_password', cachingSha2Response],
 ]);
 
-export const mysql: SqlProtocol = { port: 3306, logIn, query };
+export const mysql: SqlProtocol = { port: 3306, goodbye: `\x01\0\0\0${COM_QUIT}`, logIn, query };
 
 function* logIn(connection: Connection, { user, password, database }: SqlLogin, draw: Draw): Operation<void> {
   const packets = new Packets(connection);
@@ -60,7 +62,8 @@ function* query(connection: Connection, sql: string): Operation<QueryResult> {
   const packets = new Packets(connection);
   yield* packets.send(COM_QUERY + sql);
   const result: QueryResult = {};
-  for (let status = MORE_RESULTS_EXISTS; status & MORE_RESULTS_EXISTS;) {
+  let status = MORE_RESULTS_EXISTS;
+  while (status & MORE_RESULTS_EXISTS) {
     let packet = yield* packets.receive();
     if (packet[0] === OK) {
       const affected = lengthAt(packet, 1);
@@ -77,7 +80,7 @@ function* query(connection: Connection, sql: string): Operation<QueryResult> {
     if (packet[0] === ERR) return { ...result, error: errorOf(packet) };
     status = littleEndianAt(packet, 3, 2);
   }
-  return result;
+  return { ...result, isInTransaction: (status & IN_TRANSACTION) !== 0 };
 }
 
 /** The numbered packets of one command, or of the login. */

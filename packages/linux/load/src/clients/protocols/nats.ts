@@ -5,11 +5,14 @@ import { extracted } from '../answer.js';
 import { type Connection, NOT_LEADER, type Order, Refusal } from './connection.js';
 
 const REPLICAS_MAX = 5;
+const PLACEMENTS_MAX = 40;
+const BATCH_MAX = 1_000_000;
 const [NO_CONSUMER, NO_STREAM] = [10_014, 10_059];
 const CONSUMER = 'netreel';
 const NO_RESPONDERS = 'No responders: JetStream is off, or the stream has no leader';
 
 interface Message {
+  readonly subject: string;
   /** Empty if nobody listens to the request's subject. */
   readonly body: string;
   /** Such as `404 No Messages`; empty for a message with content. */
@@ -35,7 +38,9 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
   if (type === 'add') {
     let answer = yield* ask(`${name}.${value}`, {});
     if (answer === '') {
-      const stream = { name, subjects: [`${name}.*`], num_replicas: Math.min(copies, REPLICAS_MAX) };
+      // Several targets may be addresses of one server.
+      const replicas = field(greeting, 'cluster') === undefined ? 1 : Math.min(copies, REPLICAS_MAX);
+      const stream = { name, subjects: [`${name}.*`], num_replicas: replicas };
       mustHave(yield* ask(`$JS.API.STREAM.CREATE.${name}`, stream), 'config');
       answer = yield* ask(`${name}.${value}`, {});
     }
@@ -53,7 +58,38 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
   if (ofReplicas('current')[ofReplicas('name').indexOf(server)] === false) {
     throw new Refusal('Its replica of the stream is not current');
   }
+  if (order.isLocal && (field(info, 'cluster', 'leader') ?? server) !== server) {
+    if (!ofReplicas('name').includes(server)) throw new Refusal('It has no replica of the stream');
+    return yield* readReplica(connection, inbox, name, String(server));
+  }
   return Object.keys(field(info, 'state', 'subjects') ?? {}).map((each) => each.slice(name.length + 1));
+}
+
+/**
+ * A consumer with one replica reads the store of the member on which it lies. The cluster places it on a random member
+ * of the stream, so consumers are made until one lies on `server`.
+ */
+function* readReplica(connection: Connection, inbox: string, stream: string, server: string): Operation<string[]> {
+  const ask = (subject: string, body?: object) =>
+    request(connection, `$JS.API.CONSUMER.${subject}`, inbox, body ? JSON.stringify(body) : '');
+  const config = { ack_policy: 'none', num_replicas: 1, mem_storage: true };
+  for (let attempt = 0; attempt < PLACEMENTS_MAX; attempt++) {
+    const { body } = yield* ask(`CREATE.${stream}`, { stream_name: stream, config });
+    mustHave(body, 'config');
+    const consumer = `${stream}.${String(field(body, 'name'))}`;
+    if (field(body, 'cluster', 'leader') !== server) {
+      yield* ask(`DELETE.${consumer}`);
+      continue;
+    }
+    const values: string[] = [];
+    let message = yield* ask(`MSG.NEXT.${consumer}`, { batch: BATCH_MAX, no_wait: true });
+    for (; message.status === ''; message = yield* nextMessage(connection))
+      values.push(message.subject.slice(stream.length + 1));
+    if (!/^40[48]/.test(message.status)) throw new Refusal(message.status);
+    yield* ask(`DELETE.${consumer}`);
+    return [...new Set(values)];
+  }
+  throw new Refusal('No consumer was placed on it');
 }
 
 function* enqueue(connection: Connection, inbox: string, order: Order): Operation<string[]> {
@@ -111,16 +147,20 @@ function* createQueue(connection: Connection, inbox: string, { name, copies, tim
 
 function* request(connection: Connection, subject: string, inbox: string, text: string): Operation<Message> {
   yield* connection.send(`PUB ${subject} ${inbox} ${text.length}\r\n${text}\r\n`);
+  return yield* nextMessage(connection);
+}
+
+function* nextMessage(connection: Connection): Operation<Message> {
   for (;;) {
     const line = yield* connection.line();
     if (line.startsWith('-ERR')) throw new Refusal(line);
     if (line === 'PING') yield* connection.send('PONG\r\n');
-    const [verb, , , ...rest] = line.split(/\s+/);
+    const [verb, subject = '', , ...rest] = line.split(/\s+/);
     if (verb !== 'MSG' && verb !== 'HMSG') continue;
     const whole = yield* connection.take(Number(rest.pop()));
     const headerLength = verb === 'HMSG' ? Number(rest.pop()) : 0;
     const status = /^NATS\/1\.0 (.*)/.exec(whole.slice(0, headerLength))?.[1] ?? '';
-    return { body: whole.slice(headerLength), status, replyTo: rest[0] };
+    return { subject, body: whole.slice(headerLength), status, replyTo: rest[0] };
   }
 }
 

@@ -1,6 +1,7 @@
 // Version 3.0 of PostgreSQL's protocol, with simple queries and without TLS.
 
 import type { Operation } from '@netreel/sim';
+import type { DatabaseLogin } from '../plan.js';
 import { type Connection, Refusal, integer, integerAt } from './connection.js';
 import { md5Response, scramExchange } from './passwords.js';
 import type { Draw, QueryResult, SqlLogin, SqlProtocol } from './sql.js';
@@ -8,12 +9,18 @@ import type { Draw, QueryResult, SqlLogin, SqlProtocol } from './sql.js';
 const VERSION = 3 << 16;
 const AUTHENTICATION = { ok: 0, cleartext: 3, md5: 5, sasl: 10, saslContinue: 11, saslFinal: 12 };
 const SCRAM = 'SCRAM-SHA-256';
+/** A notice's fields for severity and source file. That file warns only of a commit that may not be replicated. */
+const UNREPLICATED = /\0VWARNING\0.*\0Fsyncrep\.c\0/s;
 const NULL_LENGTH = 0xffff_ffff;
 
-export const postgres: SqlProtocol = { port: 5432, logIn, query };
+export const postgres: SqlProtocol = { port: 5432, goodbye: `X${integer(4, 4)}`, logIn, query };
 
-function* logIn(connection: Connection, { user, password, database }: SqlLogin, draw: Draw): Operation<void> {
-  const settings = { user, database: database || user, application_name: 'netreel', client_encoding: 'UTF8' };
+function* logIn(
+  connection: Connection,
+  { user, password, database, settings: given }: SqlLogin,
+  draw: Draw,
+): Operation<void> {
+  const settings = { user, database: database || user, application_name: 'netreel', client_encoding: 'UTF8', ...given };
   yield* connection.send(message('', `${integer(VERSION, 4)}${Object.entries(settings).flat().join('\0')}\0\0`));
   const scram = scramExchange(password, draw);
   for (;;) {
@@ -42,16 +49,27 @@ function* query(connection: Connection, sql: string): Operation<QueryResult> {
   const result: QueryResult = {};
   for (;;) {
     const { type, body } = yield* receive(connection);
-    if (type === 'Z') return result;
+    if (type === 'Z') return { ...result, isInTransaction: body !== 'I' };
     if (type === 'T') result.rows ??= [];
     else if (type === 'D') result.rows?.push(columnsOf(body));
     else if (type === 'C') (result.tags ??= []).push(body.slice(0, -1));
+    else if (type === 'N' && UNREPLICATED.test(body)) result.error = errorOf(body).text;
     else if (type === 'E') {
       const { text, isFatal } = errorOf(body);
       if (isFatal) throw new Refusal(text);
       result.error = text;
     }
   }
+}
+
+/** Refuses a server that libpq would skip for this value of `target_session_attrs`. */
+export function* demandServerKind(
+  connection: Connection,
+  kind: NonNullable<DatabaseLogin['serverKind']>,
+): Operation<void> {
+  const sql = kind.startsWith('read-') ? 'show transaction_read_only' : 'select pg_is_in_recovery()';
+  const isReadOnly = ['on', 't'].includes((yield* query(connection, sql)).rows?.[0]?.[0] ?? '');
+  if (isReadOnly !== (kind === 'read-only' || kind === 'standby')) throw new Refusal(`The server is not ${kind}`);
 }
 
 const message = (type: string, body: string): string => type + integer(body.length + 4, 4) + body;

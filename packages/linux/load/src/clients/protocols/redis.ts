@@ -5,13 +5,13 @@ import type { Operation } from '@netreel/sim';
 import { type Connection, type Order, Refusal } from './connection.js';
 
 export function* redis(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, user, password } = order;
+  const { type, name, value, user, password, path } = order;
   const isRead = type === 'read';
   // An application flushes its own database, which is rarely the last one. A cluster refuses
   // SELECT, and any other server READONLY.
   const commands = [
     ...(password ? [['AUTH', ...(user ? [user] : []), password]] : []),
-    ['SELECT', '15'],
+    ['SELECT', path || '15'],
     ...(isRead ? [['READONLY'], ['SMEMBERS', name]] : [['SADD', name, value]]),
   ];
   yield* connection.send(commands.map(encode).join(''));

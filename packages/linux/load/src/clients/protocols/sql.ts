@@ -7,6 +7,7 @@ export interface SqlLogin {
   readonly user: string;
   readonly password: string;
   readonly database: string;
+  readonly settings: Readonly<Record<string, string>>;
 }
 
 /** Of all statements of a query, up to the first that failed. */
@@ -17,6 +18,7 @@ export interface QueryResult {
   tags?: string[];
   /** As the server's own client begins it: `ERROR`, the codes, and the message. */
   error?: string;
+  isInTransaction?: boolean;
 }
 
 /** A random whole number below `bound`. */
@@ -25,6 +27,8 @@ export type Draw = (bound: number) => number;
 /** Its methods throw a `Refusal` when the connection is of no further use. */
 export interface SqlProtocol {
   readonly port: number;
+  /** The message that ends a connection. */
+  readonly goodbye: string;
   logIn(connection: Connection, login: SqlLogin, draw: Draw): Operation<void>;
   query(connection: Connection, sql: string): Operation<QueryResult>;
 }

@@ -3,13 +3,14 @@
 import type { TcpSocket } from '@netreel/kernel';
 import type { Sys } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
+import { sendUntil } from '../../deadline.js';
 import { discard } from '../../dialer.js';
 import type { Answer, Reply } from '../answer.js';
-import { connectTo, loginPart } from '../by-protocol.js';
+import { connectTo, firstOf, loginPart } from '../by-protocol.js';
 import type { DatabaseLogin } from '../plan.js';
-import { Connection, Refusal, fromUtf8, utf8 } from '../protocols/connection.js';
+import { Connection, Refusal, bytesIn, fromUtf8, utf8 } from '../protocols/connection.js';
 import { mysql } from '../protocols/mysql.js';
-import { postgres } from '../protocols/postgres.js';
+import { demandServerKind, postgres } from '../protocols/postgres.js';
 import type { SqlProtocol } from '../protocols/sql.js';
 import type { Session } from './session.js';
 
@@ -19,7 +20,13 @@ export class DatabaseSession implements Session {
   private isClosed = false;
 
   /** A text says why there is no connection. */
-  static *open(
+  static open(sys: Sys, login: DatabaseLogin, secrets: readonly string[], until: SimTime): Operation<Session | string> {
+    return firstOf(sys, login.address, until, (address, by) =>
+      DatabaseSession.openOne(sys, { ...login, address }, secrets, by),
+    );
+  }
+
+  private static *openOne(
     sys: Sys,
     login: DatabaseLogin,
     secrets: readonly string[],
@@ -32,7 +39,10 @@ export class DatabaseSession implements Session {
     const reply = yield* session.converse(until, function* (connection) {
       const filled = (part: string): string => loginPart(sys, part, secrets);
       const [user, password, database] = [filled(login.user), filled(login.password), filled(login.database)];
-      yield* protocol.logIn(connection, { user, password, database }, (bound) => sys.draws.below(bound));
+      yield* protocol.logIn(connection, { user, password, database, settings: login.settings ?? {} }, (bound) =>
+        sys.draws.below(bound),
+      );
+      if (login.serverKind !== undefined) yield* demandServerKind(connection, login.serverKind);
       const { error } = login.opening === undefined ? {} : yield* protocol.query(connection, login.opening);
       if (error !== undefined) throw new Refusal(error);
       return { status: 0, text: '', errorText: '' };
@@ -69,15 +79,27 @@ export class DatabaseSession implements Session {
     this.isClosed = true;
   }
 
+  *end(until: SimTime): Operation<void> {
+    if (this.isOpen) yield* sendUntil(this.sys, this.socket, bytesIn(this.protocol.goodbye), until);
+    this.close();
+  }
+
   private query(line: string, until: SimTime): Operation<Reply> {
     const { protocol } = this;
     return this.converse(until, function* (connection) {
-      const { rows, tags = [], error } = yield* protocol.query(connection, utf8(line));
+      const {
+        rows,
+        tags = [],
+        error,
+        warning,
+        isInTransaction = false,
+      } = yield* protocol.query(connection, utf8(line));
       const lines = rows?.map((row) => row.join('\t')) ?? tags;
       return {
         status: error === undefined ? 0 : 1,
         text: fromUtf8(lines.join('\n')),
         errorText: fromUtf8(error ?? ''),
+        isInTransaction: isInTransaction && error === undefined,
       };
     });
   }

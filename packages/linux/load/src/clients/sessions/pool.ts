@@ -7,13 +7,16 @@ import type { ClientsPlan, LineOperation, SessionSource } from '../plan.js';
 import { type Call, filledFor } from '../runtime.js';
 import { DatabaseSession } from './database.js';
 import { ProgramSession } from './program.js';
-import type { Session } from './session.js';
+import { STILL_OPEN, type Session, isUncommitted } from './session.js';
 
 /** A program that could not connect is not started again within this time, since each start costs much CPU time. */
 const RESTART_NS = 250 * MILLISECOND;
 
 /** A session that has waited so long is tested first, since its connection may have died without a sign. */
 const IDLE_NS = 750 * MILLISECOND;
+
+/** A program gets this long to exit at the end of its input. */
+const EXIT_NS = 250 * MILLISECOND;
 
 export class SessionPool {
   /** By target: the session or why it could not be opened, and when it was last asked for. */
@@ -27,7 +30,7 @@ export class SessionPool {
   /** The session with the call's target. If none can be opened, nothing of the call has been sent. */
   *sessionFor(source: SessionSource, call: Call, until: SimTime): Operation<Session | NoAnswer> {
     const { sys } = this;
-    if (call.client !== 0 && !this.kept.has(call.target)) this.close();
+    if (call.client !== 0 && !this.kept.has(call.target)) yield* this.end();
     const { session: last, at = 0 } = this.kept.get(call.target) ?? {};
     // Most of the operation's time is left for a new session.
     const spareUntil = sys.now() + Math.floor((until - sys.now()) / 3);
@@ -44,11 +47,20 @@ export class SessionPool {
 
   *send({ session: source, line }: LineOperation, call: Call, until: SimTime): Operation<Reply> {
     const session = yield* this.sessionFor(source, call, until);
-    return 'reason' in session ? session : yield* session.ask(filledFor(call, this.plan, line), until);
+    if ('reason' in session) return session;
+    const reply = yield* session.ask(filledFor(call, this.plan, line), until);
+    // A lock, or a model of the user's, may keep a transaction from one operation to the next.
+    if (!isUncommitted(line, reply) || this.plan.data === 'lock' || this.plan.data === 'custom') return reply;
+    // The session would keep the snapshot of a read, and the locks of a change.
+    session.close();
+    return call.type === 'read' ? reply : STILL_OPEN;
   }
 
-  close(): void {
-    for (const { session } of this.kept.values()) if (typeof session === 'object') session.close();
+  *end(): Operation<void> {
+    for (const { session } of this.kept.values()) {
+      if (typeof session === 'object')
+        yield* session.end(this.sys.now() + Math.min(EXIT_NS, Math.floor(this.plan.timeoutNs / 4)));
+    }
     this.kept.clear();
   }
 

@@ -80,6 +80,15 @@ export class ProgramSession implements Session {
     if (!this.hasEnded && typeof this.child !== 'string') this.sys.kill(-this.child.pid, 'SIGKILL');
   }
 
+  *end(until: SimTime): Operation<void> {
+    if (this.isOpen) this.stdin.end();
+    while (this.isOpen && this.sys.now() < until) {
+      this.changed = new Awaited();
+      yield* this.changed.wait(this.sys, until);
+    }
+    this.close();
+  }
+
   private *exchange(line: string | undefined, until: SimTime): Operation<Reply> {
     this.output = { text: '', errorText: '' };
     const { sys, dialect, output } = this;
@@ -107,6 +116,7 @@ export class ProgramSession implements Session {
       status: 0,
       text: chatter ? printed.replace(chatter, '') : printed,
       errorText: this.output.errorText,
+      ...(this.dialect.echo === undefined && { surplus: this.output.text.slice(printed.length) }),
     };
     const hasComplained = isUnknown ? complaintsOf(answer.errorText).length > 0 : hidesError(answer);
     return hasComplained || error?.test(answer.text) ? { ...answer, status: 1 } : answer;

@@ -1,7 +1,7 @@
 // A client that stays connected, and answers one line at a time.
 
 import type { Operation, SimTime } from '@netreel/sim';
-import type { Reply } from '../answer.js';
+import type { NoAnswer, Reply } from '../answer.js';
 
 export interface Session {
   /** False once it has ended, or has given no answer in time. */
@@ -10,5 +10,17 @@ export interface Session {
   ask(line: string, until: SimTime): Operation<Reply>;
   /** Closes the session unless its server answers by `until`. */
   validate(until: SimTime): Operation<void>;
+  /** Ends it at once, so that it commits nothing. */
   close(): void;
+  /** Ends it in an orderly way, and at `until` by force. */
+  end(until: SimTime): Operation<void>;
 }
+
+export const STILL_OPEN: NoAnswer = {
+  reason: 'Its transaction is still open; end the line with a commit',
+  wasSent: true,
+};
+
+/** After `commit and chain`, or `commit; begin`, the open transaction is the next one. */
+export const isUncommitted = (line: string, reply: Reply): boolean =>
+  'isInTransaction' in reply && reply.isInTransaction && !/\bcommit\b/i.test(line);

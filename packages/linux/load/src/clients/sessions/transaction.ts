@@ -5,10 +5,11 @@ import type { Sys } from '@netreel/process';
 import { type Json, MICROSECOND, type Operation, type SimTime, writeDuration } from '@netreel/sim';
 import { type Completion, completionOf, extracted, shaped, shortened } from '../answer.js';
 import { RETRY_NS, withSessionHint } from '../audit.js';
+import type { Exchanges } from '../exchanges.js';
 import type { ClientsPlan, StatementPlan, TransactionOperation } from '../plan.js';
 import { type Call, filledFor } from '../runtime.js';
 import type { SessionPool } from './pool.js';
-import type { Session } from './session.js';
+import { STILL_OPEN, type Session, isUncommitted } from './session.js';
 
 /** Before each statement a client pauses for up to this part of a round, so that transactions interleave. */
 const PAUSE_SHARE = 1 / 10;
@@ -20,6 +21,7 @@ export class TransactionClient {
     private readonly plan: ClientsPlan,
     private readonly pool: SessionPool,
     private readonly operation: TransactionOperation,
+    private readonly exchanges: Exchanges,
   ) {}
 
   /** Tries the targets in turn until one takes `setup`. Returns why none did. */
@@ -87,6 +89,8 @@ export class TransactionClient {
     ];
     const reply = yield* session.ask(lines.join('\n'), until);
     const completion = completionOf(reply, operation.commit, plan);
+    const whole = { ...operation.commit, transport: { ...operation.commit.transport, line: lines.join('\n') } };
+    this.exchanges.note(whole, call, reply, completion);
     if (completion.outcome !== 'ok' || 'reason' in reply) return completion;
     const last = reply.text.trim().split('\n').at(-1)!;
     const items = extracted(last, { path: [] });
@@ -104,8 +108,12 @@ export class TransactionClient {
   }
 
   private *ask(session: Session, statement: StatementPlan, call: Call, until: SimTime): Operation<Completion> {
-    const reply = yield* session.ask(filledFor(call, this.plan, statement.transport.line), until);
-    return completionOf(reply, statement, this.plan);
+    const { line } = statement.transport;
+    const reply = yield* session.ask(filledFor(call, this.plan, line), until);
+    const isLeftOpen = statement === this.operation.commit && isUncommitted(line, reply);
+    const completion = completionOf(isLeftOpen ? STILL_OPEN : reply, statement, this.plan);
+    this.exchanges.note(statement, call, reply, completion);
+    return completion;
   }
 
   private pause(): Operation<void> {

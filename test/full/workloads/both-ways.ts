@@ -1,0 +1,41 @@
+// Runs the same steps as a scenario and through the library. A verdict is the detail of the first failure.
+
+import { evaluateSteps, runEmbedded } from '@netreel/lab';
+import { startLab } from '@netreel/library';
+import { readScenario } from '@netreel/scenario';
+
+export const PASSES = 'passes';
+
+export const setUp = (isDurable) =>
+  [
+    'docker network create net',
+    'docker run -d --name db --restart always --network net -v data:/data redis:7 redis-server --save "" '
+      + `--appendonly ${isDurable ? 'yes' : 'no'} --appendfsync always`,
+    'docker run -dit --name box --network net redis:7 sh',
+  ].map((line) => ({ host1: line }));
+
+export async function verdictOfScenario(steps, defaults = 3) {
+  const placed = steps.map((step) => (step.workload ? { workload: { ...step.workload, from: 'box' } } : step));
+  const scenario = readScenario('lab.yaml', JSON.stringify({ defaults, hosts: 1, steps: placed }));
+  const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
+  const failure = evaluateSteps(scenario, results, ending).find(({ held }) => !held);
+  return failure?.detail ?? PASSES;
+}
+
+export async function verdictOfTest(steps, defaults = 3) {
+  const lab = await startLab({ defaults, hosts: 1 });
+  const [workloads, faults, errors] = [[], [], []];
+  const note = (error) => errors.push(error);
+  for (const step of steps) {
+    if (step.workload)
+      workloads.push(
+        lab.workload({ ...step.workload, finalRead: step.workload['final-read'], from: 'host1/box' }).catch(note),
+      );
+    else if (step.fault) faults.push(await lab.fault(step.fault));
+    else if (step.lift) await faults.pop().lift();
+    else await (step.wait ? lab.wait(step.wait) : lab.host('host1').run(step.host1));
+  }
+  await Promise.all(workloads);
+  await lab.end().catch(note);
+  return errors[0]?.message.replace(/^.*?: /, '') ?? PASSES;
+}
