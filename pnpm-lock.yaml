@@ -208,6 +208,9 @@ importers:
       '@netreel/drill':
         specifier: workspace:*
         version: link:../drill
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
@@ -262,6 +265,9 @@ importers:
       '@netreel/explore':
         specifier: workspace:*
         version: link:../explore
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/images':
         specifier: workspace:*
         version: link:../../guests/images
@@ -572,6 +578,9 @@ importers:
       '@netreel/docker-cli':
         specifier: workspace:*
         version: link:../../docker/docker-cli
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -937,6 +946,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../../io/docker-socket
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
@@ -949,6 +961,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
+      '@netreel/networkdb':
+        specifier: workspace:*
+        version: link:../../docker/networkdb
       '@netreel/reach':
         specifier: workspace:*
         version: link:../../cluster/reach
@@ -1168,9 +1183,15 @@ importers:
 
   packages/io/runtime:
     dependencies:
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/native':
         specifier: workspace:*
         version: link:../native
@@ -1255,6 +1276,9 @@ importers:
 
   packages/labs/debug:
     dependencies:
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
@@ -1484,6 +1508,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/images':
         specifier: workspace:*
         version: link:../../guests/images

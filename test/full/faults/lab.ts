@@ -1,7 +1,8 @@
 // A lab in this process whose faults are written as in a scenario.
 
+import { hostInputs } from '@netreel/host';
 import { readScenario } from '@netreel/scenario';
-import { type AnyRecord, type LabSetting, NEVER, SECOND } from '@netreel/sim';
+import { type AnyRecord, type LabSetting, NEVER, SECOND, recordOf } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
 import { CaveatCollector, describeCaveat } from '@netreel/views';
 import { MemoryFiles } from '@netreel/world';
@@ -59,13 +60,13 @@ export class FaultLab extends TestLab {
 /** Starts a fault in any lab, and returns the function that lifts it. */
 export function startFault(lab: TestLab, id: string, text: string): () => void {
   const { nodes } = lab.lab;
-  const orderAll = (body: object): void => {
-    for (const { name } of nodes) lab.order(name, body as AnyRecord);
+  const orderAll = (body: AnyRecord): void => {
+    for (const { name } of nodes) lab.order(name, body);
   };
   const hosts = nodes.filter(({ kind }) => kind === 'host').length;
   const { steps } = readScenario('fault.yaml', `hosts: ${hosts}\nsteps:\n  - fault: { ${text}, id: ${id} }`);
   const step = steps.find((each) => each.kind === 'fault')!;
   const until = step.forNs === undefined ? NEVER : lab.now + step.forNs;
-  for (const rule of step.rules) orderAll({ type: 'FaultOrdered', rule: { ...rule, until } });
-  return () => orderAll({ type: 'FaultLifted', id });
+  for (const rule of step.rules) orderAll(recordOf(hostInputs, { type: 'FaultOrdered', rule: { ...rule, until } }));
+  return () => orderAll(recordOf(hostInputs, { type: 'FaultLifted', id }));
 }

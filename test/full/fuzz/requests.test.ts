@@ -1,8 +1,9 @@
 // Thousands of requests as clients could send them, right and wrong, to one host: each route answers or waits, nothing
 // throws, and the host goes on. The same seed sends the same requests.
 
+import { hostInputs } from '@netreel/host';
 import type { ApiRequest } from '../../../packages/docker/docker-api/src/index.js';
-import { type AnyRecord, RandomStream, SECOND } from '../../../packages/base/sim/src/index.js';
+import { RandomStream, SECOND, recordOf } from '../../../packages/base/sim/src/index.js';
 import { TestLab, labOf } from '../../../packages/interfaces/testkit/src/index.js';
 import { Failures } from './failures.js';
 import { ROUTES, anyRequest } from './requests.js';
@@ -23,9 +24,9 @@ function preparedLab(seed: number): TestLab {
 
 /** Sends a request without waiting for its answer: some only end when the client goes. */
 function send(lab: TestLab, call: number, request: ApiRequest): void {
-  lab.order('host1', { type: 'ApiCalled', call, line: '', request } as unknown as AnyRecord);
-  lab.order('host1', { type: 'ApiInputGiven', call, text: 'typed\n' } as AnyRecord);
-  lab.order('host1', { type: 'ApiInputEnded', call } as AnyRecord);
+  lab.order('host1', recordOf(hostInputs, { type: 'ApiCalled', call, line: '', request }));
+  lab.order('host1', recordOf(hostInputs, { type: 'ApiInputGiven', call, text: 'typed\n' }));
+  lab.order('host1', recordOf(hostInputs, { type: 'ApiInputEnded', call }));
 }
 
 /** The statuses that were answered. */
@@ -50,7 +51,7 @@ it(`${REQUESTS} requests of seed ${SEED} are answered, and the host goes on`, ()
     try {
       send(lab, call, request);
       if (place % 50 === 0) lab.wait(SECOND);
-      if (random.chance(1, 2)) lab.order('host1', { type: 'ApiAbandoned', call } as AnyRecord);
+      if (random.chance(1, 2)) lab.order('host1', recordOf(hostInputs, { type: 'ApiAbandoned', call }));
       if (last && lab.api('host1', 'GET', '/_ping').status !== 200) throw new Error('the host does not answer');
     } catch (error) {
       failures.add(`request ${place} of seed ${SEED}: ${JSON.stringify(request)}`, error);

@@ -2,7 +2,8 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { CutOffs, canFork } from '@netreel/guests';
-import { type AnyRecord, NEVER, SECOND } from '@netreel/sim';
+import { hostInputs } from '@netreel/host';
+import { NEVER, SECOND, recordOf } from '@netreel/sim';
 import { supervisorRuntime } from '@netreel/supervisor';
 import { GuestLab, compiled } from './guest.js';
 
@@ -15,10 +16,13 @@ const recordsOf = ({ lab }: GuestLab, type: string) =>
     .filter(({ body }) => body.type === type);
 
 const fault = ({ lab }: GuestLab, effect: object) =>
-  lab.order('host1', {
-    type: 'FaultOrdered',
-    rule: { id: 'x', from: ['host1'], to: [], traffic: {}, effect, chancePpm: 1_000_000, count: 0, until: NEVER },
-  } as AnyRecord);
+  lab.order(
+    'host1',
+    recordOf(hostInputs, {
+      type: 'FaultOrdered',
+      rule: { id: 'x', from: ['host1'], to: [], traffic: {}, effect, chancePpm: 1_000_000, count: 0, until: NEVER },
+    }),
+  );
 
 /** The real processes of this process's guests. */
 function realProcesses(): string[] {

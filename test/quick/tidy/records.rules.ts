@@ -1,5 +1,6 @@
-import { refusesUnknown, tablesOf, textsOf } from './records.js';
-import { expectNone, files, isTest, sourceOf } from './tree.js';
+import { isRecord, isRecordIn, recordOf } from '../../../packages/base/sim/src/typed-records.js';
+import { castsToAnyRecord, refusesUnknown, tablesOf, textsOf } from './records.js';
+import { expectNone, files, isCode, isTest, read, sourceOf } from './tree.js';
 
 /** Each table of records and the files that must know every one of its types. Events: the evolve that applies them. */
 const KNOWN_BY: Readonly<Record<string,
@@ -93,7 +94,59 @@ describe('records', () => {
   });
 });
 
+describe('typed records', () => {
+  const table = {
+    LinkAdded: { number: 16, fields: { link: 'int', name: 'text' } },
+    LinkDeleted: { number: 17, fields: { link: 'int' } },
+  } as const;
+
+  it('no file that the linter checks casts to AnyRecord', () => {
+    const exempt = new Set(read('test/lint/exempt-files.txt').split('\n'));
+    expectNone(files.filter((path) => isCode(path) && !exempt.has(path) && read(path).includes('AnyRecord'))
+      .flatMap((path) => castsToAnyRecord(sourceOf(path)))
+      .map((place) => `${place}: a cast to AnyRecord hides wrong names and fields; use recordOf or isRecord`));
+  });
+
+  // The type check of the tests fails if one of the marked lines compiles.
+  it('the constructor takes only records of the table, and does not copy them', () => {
+    const record = { type: 'LinkDeleted', link: 1 } as const;
+    expect(recordOf(table, record)).toBe(record);
+    // @ts-expect-error The name is wrong.
+    recordOf(table, { type: 'LinkDeletd', link: 1 });
+    // @ts-expect-error A field is missing.
+    recordOf(table, { type: 'LinkAdded', link: 1 });
+    // @ts-expect-error The surplus field belongs to another record.
+    recordOf(table, { type: 'LinkDeleted', link: 1, name: 'eth0' });
+    // @ts-expect-error The field has another type.
+    recordOf(table, { type: 'LinkDeleted', link: '1' });
+  });
+
+  it('the guards narrow a record to the fields of its row', () => {
+    const body: { readonly type: string } = recordOf(table, { type: 'LinkDeleted', link: 1 });
+    expect(isRecord(table, body, 'LinkDeleted') && body.link).toBe(1);
+    expect(isRecordIn(table, body) && body.link).toBe(1);
+    expect(isRecordIn(table, { type: 'toString' })).toBe(false);
+    // @ts-expect-error The name is wrong.
+    expect(isRecord(table, body, 'LinkDeletd')).toBe(false);
+    // @ts-expect-error The name is wrong.
+    expect(isRecordIn(table, body) && body.type === 'LinkDeletd').toBe(false);
+    // @ts-expect-error The field belongs to another record.
+    expect(isRecord(table, body, 'LinkDeleted') && body.name).toBeUndefined();
+  });
+});
+
 describe('the check itself', () => {
+  it.each([
+    ['a as AnyRecord', 1],
+    ['a as unknown as AnyRecord[]', 1],
+    ['a as AnyRecord & { call: number }', 1],
+    ['<sim.AnyRecord>a', 1],
+    ['a as keyof AnyRecord', 0],
+    ['const a: AnyRecord = b as HostEvent', 0],
+  ])('counts the casts to AnyRecord in %s', (text, count) => {
+    expect(castsToAnyRecord(sourceOf('a.ts', text))).toHaveLength(count);
+  });
+
   it('reads tables out of code', () => {
     const text =
       'export const a = defineRecords({ X: { number: 16, fields: {} }, Y: { number: 17, fields: {} } });\n'

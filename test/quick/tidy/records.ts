@@ -1,7 +1,7 @@
 // Record tables as they stand in the code: which exist, and which of their types the code that owns them knows by name.
 
 import ts from 'typescript-syntax';
-import { sourceOf, visit } from './tree.js';
+import { placeOf, sourceOf, visit } from './tree.js';
 
 export interface TableInCode {
   readonly name: string;
@@ -46,4 +46,15 @@ export function refusesUnknown(source: ts.SourceFile): boolean {
   visit(source,
     (node) => { if (ts.isCallExpression(node) && node.expression.getText() === 'unreachable') found = true; });
   return found;
+}
+
+/** The places of the casts whose type names `AnyRecord`. */
+export function castsToAnyRecord(source: ts.SourceFile): string[] {
+  const places: string[] = [];
+  visit(source, (node) => {
+    if (ts.isAssertionExpression(node) && /(?<!keyof )\bAnyRecord\b/.test(node.type.getText())) {
+      places.push(placeOf(node));
+    }
+  });
+  return places;
 }

@@ -42,6 +42,7 @@ import * as textMap from './text-map.js';
 import * as texts from './texts.js';
 import * as spinWatch from './spin-watch.js';
 import * as time from './time.js';
+import * as typedRecords from './typed-records.js';
 
 export import assert = asserting.assert;
 export import broken = asserting.broken;
@@ -62,6 +63,8 @@ export type { Handler, Ticket } from './agenda.js';
 export const { defineRecords, FIRST_RECORD_NUMBER } = schema;
 export type { Json, FrameBytes, FieldValues, FieldKind, RecordShape, RecordTable, RecordOf, AnyRecord }
   from './schema.js';
+export const { isRecord, isRecordIn, recordOf } = typedRecords;
+export type { RecordNamed } from './typed-records.js';
 export const { isOmitted } = record;
 export type { Cause, RecordHead, InputRecord, EventRecord, EnvelopeRecord, HistoryRecord, Envelope, Commit }
   from './record.js';

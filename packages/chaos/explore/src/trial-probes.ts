@@ -1,7 +1,8 @@
 // What a search learns from a trial beside its failures: coverage, moments to aim at, and a survey of the lab.
 
+import { engineEvents } from '@netreel/engine/events';
 import type { NodeMaker } from '@netreel/host';
-import type { AnyRecord, AssertionEvent, HistoryRecord, SimTime } from '@netreel/sim';
+import { type AnyRecord, type HistoryRecord, type SimTime, assertionEvents, isRecord } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import type { Moment } from '@netreel/world';
 import { MomentProbe } from './guidance/moments.js';
@@ -63,11 +64,11 @@ export class TrialProbes {
     if (PROGRAM_EVENTS.has(body.type)) this.ranPrograms = true;
     if (this.moments === undefined) return;
     const host = this.lab.fold.lab.nodes[node]!.name;
-    if (body.type === 'AssertionReported') {
-      const { container, outcome, message } = body as AssertionEvent;
+    if (isRecord(assertionEvents, body, 'AssertionReported')) {
+      const { container, outcome, message } = body;
       if (outcome === 'true') this.noteMoment('assertion', host, container, message, at);
-    } else if (body.type === 'OutputWritten') {
-      const { container, exec, text } = body as unknown as Readonly<Record<'container' | 'exec' | 'text', string>>;
+    } else if (isRecord(engineEvents, body, 'OutputWritten')) {
+      const { container, exec, text } = body;
       if (exec === '') this.noteMoment('log', host, container, text, at);
     }
   }

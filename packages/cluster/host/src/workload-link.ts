@@ -3,17 +3,12 @@
 
 import type { EngineTables } from '@netreel/engine';
 import type { ReadOrder, WorkloadLink } from '@netreel/process';
-import type { AnyRecord, Machine, SimTime } from '@netreel/sim';
+import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
 import { containersEvenIfStopped } from './fault/named.js';
 import type { FaultRules } from './fault/tables.js';
 import { addressOfHost } from './host-names.js';
-
-interface LeaderQuestion {
-  readonly fault: string;
-  readonly group: string;
-  readonly members: readonly string[];
-}
+import { hostEvents, hostInputs } from './records.js';
 
 export class NodeWorkloads implements WorkloadLink {
   private readonly deferred = new Set<string>();
@@ -30,10 +25,9 @@ export class NodeWorkloads implements WorkloadLink {
 
   /** Acts on an input; false if it is not about workloads. */
   takes(input: AnyRecord): boolean {
-    const { workload } = input as unknown as { workload: string };
-    if (input.type === 'FinalReadsDeferred') this.order(workload, 'read');
-    else if (input.type === 'FinalReadsOrdered') this.order(workload, 'settle');
-    else if (input.type === 'LeaderAsked') this.reportLeader(input as unknown as LeaderQuestion);
+    if (isRecord(hostInputs, input, 'FinalReadsDeferred')) this.order(input.workload, 'read');
+    else if (isRecord(hostInputs, input, 'FinalReadsOrdered')) this.order(input.workload, 'settle');
+    else if (isRecord(hostInputs, input, 'LeaderAsked')) this.reportLeader(input);
     else return false;
     return true;
   }
@@ -53,7 +47,7 @@ export class NodeWorkloads implements WorkloadLink {
   }
 
   keepInterim(workload: string, history: string): void {
-    this.machine.emit({ type: 'InterimHistoryKept', workload, history } as AnyRecord);
+    this.machine.emit(recordOf(hostEvents, { type: 'InterimHistoryKept', workload, history }));
   }
 
   followLeader(group: string, leader: () => string | undefined): void {
@@ -73,10 +67,12 @@ export class NodeWorkloads implements WorkloadLink {
     this.readers.get(workload)?.(order);
   }
 
-  private reportLeader({ fault, group, members: all }: LeaderQuestion): void {
+  private reportLeader({ fault, group, members: all }: RecordNamed<typeof hostInputs, 'LeaderAsked'>): void {
     const { engine } = this;
-    const members = all.filter((member) => engine !== undefined && containersEvenIfStopped(engine, member).length > 0);
+    const members = (all as readonly string[]).filter(
+      (member) => engine !== undefined && containersEvenIfStopped(engine, member).length > 0,
+    );
     const leader = this.leaders.get(group)?.() ?? '';
-    this.machine.emit({ type: 'LeaderReported', fault, group, leader, members } as AnyRecord);
+    this.machine.emit(recordOf(hostEvents, { type: 'LeaderReported', fault, group, leader, members }));
   }
 }

@@ -1,7 +1,7 @@
 // What the verdict of a run or a search does not cover, gathered from the records of all nodes.
 
-import { type FaultRule, type HostEvent, describeTarget, targetsOf } from '@netreel/host';
-import { type AnyRecord, type CaveatKind, type Commit, type LabSpec, isCaveatEvent } from '@netreel/sim';
+import { describeTarget, hostEvents, ruleOf, targetsOf } from '@netreel/host';
+import { type AnyRecord, type CaveatKind, type Commit, type LabSpec, isCaveatEvent, isRecord } from '@netreel/sim';
 
 /** Equal caveats of a run, with everything that they concern. */
 export interface CaveatGroup {
@@ -90,16 +90,16 @@ export class CaveatCollector {
         count: 1,
         ...(body.container && { containers: [{ host: node, name: body.container }] }),
       });
-    } else if (body.type === 'LeaderReported') {
-      const { fault, group, leader, members } = body as Extract<HostEvent, { type: 'LeaderReported' }>;
+    } else if (isRecord(hostEvents, body, 'LeaderReported')) {
+      const { fault, group, leader, members } = body;
       const subject = missKey(fault, `group ${group}`);
       const { named = [], found = [] } = this.leaders.get(subject) ?? {};
       this.leaders.set(subject, { named: named.concat(leader || []), found: found.concat(members as string[]) });
-    } else if ('rule' in body && body.type === 'FaultAdded') {
-      const rule = body.rule as FaultRule;
+    } else if (isRecord(hostEvents, body, 'FaultAdded')) {
+      const rule = ruleOf(body.rule);
       for (const target of targetsOf(rule)) this.named.add(missKey(rule.id, describeTarget(target)));
-    } else if ('rule' in body && 'target' in body) {
-      this.found.add(missKey(String(body.rule), String(body.target)));
+    } else if (isRecord(hostEvents, body, 'FaultTargetFound')) {
+      this.found.add(missKey(body.rule, body.target));
     }
   }
 }

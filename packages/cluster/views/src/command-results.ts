@@ -1,9 +1,19 @@
 // How the commands on one host ended, as far as its records tell. A history holds the API calls of a docker command,
 // not what the client made of them.
 
-import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
+import type { ApiRequest, OutputChunk } from '@netreel/docker-api';
 import { exitOfRefusedRun } from '@netreel/docker-cli';
-import { type HistoryRecord, type Json, type LabSpec, MICROSECOND, type SimTime, Underlay } from '@netreel/sim';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import {
+  type HistoryRecord,
+  type Json,
+  type LabSpec,
+  MICROSECOND,
+  type RecordNamed,
+  type SimTime,
+  Underlay,
+  isRecordIn,
+} from '@netreel/sim';
 
 export interface RecordedCommand {
   /** As it was typed; `METHOD PATH` for a call of a real client. */
@@ -30,21 +40,11 @@ interface Call {
   readonly request?: ApiRequest;
 }
 
-/** The fields of the records that are read here. */
-interface Body extends Omit<ApiAnswer, 'body'>, OutputChunk {
-  readonly type: string;
-  readonly call: number;
-  readonly line: string;
-  readonly request: ApiRequest;
-  readonly body: {
-    readonly Id?: string;
-    readonly message?: string;
-    readonly ExitCode?: number;
-    readonly StatusCode?: number;
-  } | null;
-  readonly exitCode: number;
-  readonly stdout: string;
-  readonly stderr: string;
+interface AnswerBody {
+  readonly Id?: string;
+  readonly message?: string;
+  readonly ExitCode?: number;
+  readonly StatusCode?: number;
 }
 
 const OUTPUT_LENGTH_MAX = 65_536;
@@ -66,11 +66,12 @@ export class CommandResults {
   }
 
   /** Returns the command if the record is one of its calls. Later records update that object. */
-  take({ at, body: fields }: HistoryRecord): RecordedCommand | undefined {
-    const body = fields as unknown as Body;
+  take({ at, body }: HistoryRecord): RecordedCommand | undefined {
+    if (!(isRecordIn(hostInputs, body) || isRecordIn(hostEvents, body)) || !('call' in body)) return undefined;
     if (body.type === 'HostCommanded') return this.called(body.call, { command: newCommand(body.line, at, '') });
     if (body.type === 'ApiCalled') {
-      return this.called(body.call, { command: this.commandOf(body, at), request: body.request });
+      const request = body.request as unknown as ApiRequest;
+      return this.called(body.call, { command: this.commandOf(body.line, request, at), request });
     }
     const call = this.calls.get(body.call);
     if (call === undefined) return undefined;
@@ -92,7 +93,7 @@ export class CommandResults {
   }
 
   /** A line has been typed again when its first request is made again, and not in reply to an answer. */
-  private commandOf({ line, request: { method, path, query } }: Body, at: SimTime): Command {
+  private commandOf(line: string, { method, path, query }: ApiRequest, at: SimTime): Command {
     const maker = this.makers.get(path.split('/')[2] ?? '');
     if (maker?.line === line) return maker;
     const request = JSON.stringify([method, path, query['name']]);
@@ -104,11 +105,14 @@ export class CommandResults {
     return command;
   }
 
-  private answered({ command, request }: Call, { status, body, output }: Body): void {
+  private answered({ command, request }: Call, answer: RecordNamed<typeof hostEvents, 'ApiAnswered'>): void {
+    const { status } = answer;
+    const body = answer.body as AnswerBody | null;
+    const output = answer.output as readonly OutputChunk[] | null;
     const { method, path } = request!;
     for (const chunk of output ?? []) this.print(command, chunk);
     const isOfExec = /^\/exec\/.*\/json$/.test(path);
-    command.answer = isOfExec ? null : body;
+    command.answer = isOfExec ? null : answer.body;
     if (status >= 400) {
       // Clients look for objects that may be missing.
       if (method === 'GET' || method === 'HEAD') return;
@@ -125,7 +129,7 @@ export class CommandResults {
     }
   }
 
-  private print(command: Command, { stream, text }: OutputChunk): void {
+  private print(command: Command, { stream, text }: Record<keyof OutputChunk, string>): void {
     const name = stream === 'stderr' ? 'stderr' : 'stdout';
     if (command[name].length < this.outputLengthMax) command[name] += text;
   }

@@ -1,6 +1,14 @@
 // The engine version of each host, as the clients outside of the hosts know it.
 
-import { type AnyRecord, type EngineProfile, type EngineVersion, type LabSpec, hostProfile } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import {
+  type AnyRecord,
+  type EngineProfile,
+  type EngineVersion,
+  type LabSpec,
+  hostProfile,
+  isRecord,
+} from '@netreel/sim';
 
 export class HostEngines {
   private readonly upgraded = new Map<number, EngineVersion>();
@@ -13,7 +21,7 @@ export class HostEngines {
 
   /** Takes note of an event that a node showed its operator. */
   observe(node: number, event: AnyRecord): void {
-    if (event.type !== 'EngineUpgraded') return;
-    this.upgraded.set(node, (event as unknown as { readonly version: EngineVersion }).version);
+    if (!isRecord(engineEvents, event, 'EngineUpgraded')) return;
+    this.upgraded.set(node, event.version as EngineVersion);
   }
 }

@@ -3,7 +3,8 @@
 
 import { type FaultRule, describeFault, hasTrait, isFrom } from '@netreel/host';
 import { type EventLine, type OpenedRun, type RunIndex, causeChain } from '@netreel/lab';
-import { SECOND } from '@netreel/sim';
+import { gossipEvents } from '@netreel/networkdb/records';
+import { SECOND, isRecord } from '@netreel/sim';
 import { type Placed, kindOf } from '@netreel/views';
 
 const LINKS_MAX = 40;
@@ -39,8 +40,8 @@ export async function causesFor(
 }
 
 function faultsBehind({ lab }: OpenedRun, index: RunIndex, { node, record: { at, body } }: Placed): EventLine[] {
-  const change = body as unknown as { readonly type: string; readonly node: number; readonly state: string };
-  const aftermathNs = change.type === 'MemberStateChanged' ? AFTERMATH_NS[change.state] : undefined;
+  if (!isRecord(gossipEvents, body, 'MemberStateChanged')) return [];
+  const aftermathNs = AFTERMATH_NS[body.state];
   if (aftermathNs === undefined) return [];
   const recent = index.state.overview.faults.filter(
     ({ from, until }) => from <= at && at <= (until ?? at) + aftermathNs,
@@ -52,7 +53,7 @@ function faultsBehind({ lab }: OpenedRun, index: RunIndex, { node, record: { at,
         ? []
         : [{ at: from, ...record, kind: 'fault', text: `fault ${name}: ${found.map(describeFault).join('; ')}` }];
     });
-  const ofSuspect = striking(change.node);
+  const ofSuspect = striking(body.node);
   return ofSuspect.length > 0 ? ofSuspect : striking(node);
 }
 

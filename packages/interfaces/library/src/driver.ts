@@ -8,7 +8,7 @@ import { CutOffs, labGuests } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
 import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
-import type { LabSpec } from '@netreel/sim';
+import { type LabSpec, assertionEvents, isRecord } from '@netreel/sim';
 import { AssertionCheck, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, World } from '@netreel/world';
 import { HostSockets } from './host-sockets.js';
@@ -54,7 +54,7 @@ const plainStage =
       sink(commit, node) {
         sink(commit, node);
         for (const record of commit.records)
-          if (record.body.type === 'AssertionReported') assertions.see({ node, record });
+          if (isRecord(assertionEvents, record.body, 'AssertionReported')) assertions.see({ node, record });
       },
     });
     return {

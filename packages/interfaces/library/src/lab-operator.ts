@@ -1,7 +1,7 @@
 // A program acts on a lab: it types lines, orders faults and lets time pass, several at once if it likes. Time stands
 // still while the program thinks.
 
-import { hostFileChange } from '@netreel/host';
+import { hostEvents, hostFileChange, hostInputs } from '@netreel/host';
 import {
   type AnyRecord,
   type HistoryRecord,
@@ -12,6 +12,8 @@ import {
   Underlay,
   hasRealImages,
   inCalendarOf,
+  isRecord,
+  recordOf,
 } from '@netreel/sim';
 import {
   type CommandResult,
@@ -127,12 +129,12 @@ export class LabOperator implements Operator {
         this.order({
           node,
           at: BOOT_NS,
-          body: {
+          body: recordOf(hostInputs, {
             type: 'ApiCalled',
             call: this.nextCall(),
             line: '',
             request: { method: 'POST', path: '/images/load', query, body: null, content },
-          } as AnyRecord,
+          }),
         });
     });
   }
@@ -212,7 +214,8 @@ export class LabOperator implements Operator {
 
   observe(node: number, record: HistoryRecord): void {
     this.engines.observe(node, record.body);
-    if (record.body.type === 'LeaderReported') for (const take of this.leaderQuestions) take(node, record.body);
+    if (isRecord(hostEvents, record.body, 'LeaderReported'))
+      for (const take of this.leaderQuestions) take(node, record.body);
     if (isOfHostFiles(record.body)) {
       this.files.changed(node, hostFileChange(record.body)!);
       return;

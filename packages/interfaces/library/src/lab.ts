@@ -1,8 +1,8 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
-import { type AnyRecord, NEVER, type SimTime, hasSetting } from '@netreel/sim';
+import { type AnyRecord, NEVER, type SimTime, hasSetting, recordOf } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { lineWith, serviceNamesOf } from '@netreel/host';
+import { hostInputs, lineWith, serviceNamesOf } from '@netreel/host';
 import { traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
@@ -141,11 +141,11 @@ export class Lab implements AsyncDisposable {
     const until = step.forNs === undefined ? NEVER : operator.soonest + step.forNs;
     this.faults.set(id, until);
     await this.orderEverybody(
-      rules.map((rule) => ({ type: 'FaultOrdered', rule: { ...rule, until } }) as unknown as AnyRecord),
+      rules.map((rule) => recordOf(hostInputs, { type: 'FaultOrdered', rule: { ...rule, until } })),
     );
     const lift = async (): Promise<void> => {
       if (this.ending !== undefined || !this.faults.delete(id)) return;
-      await this.orderEverybody(rules.map((rule) => ({ type: 'FaultLifted', id: rule.id }) as AnyRecord));
+      await this.orderEverybody(rules.map((rule) => recordOf(hostInputs, { type: 'FaultLifted', id: rule.id })));
     };
     return { id, lift, [Symbol.asyncDispose]: lift };
   }

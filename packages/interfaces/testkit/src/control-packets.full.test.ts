@@ -1,6 +1,7 @@
 // Daemons' messages take a shortcut in a plain lab, and are packets in any other. Users must see the same either way.
 
-import { type AnyRecord, type LabSpec, NEVER, SECOND } from '@netreel/sim';
+import { hostInputs } from '@netreel/host/records';
+import { type AnyRecord, type LabSpec, NEVER, SECOND, recordOf } from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';
 
 const HOSTS = ['host1', 'host2', 'host3', 'host4'];
@@ -12,11 +13,11 @@ function cluster(spec: Partial<LabSpec> = {}, managers = 3) {
     return (stdout + stderr).trim().split('\n').sort().join('\n');
   };
   const wait = (seconds: number) => lab.wait(seconds * SECOND);
-  const order = (body: object) => lab.lab.nodes.forEach(({ name }) => lab.order(name, body as AnyRecord));
+  const order = (body: AnyRecord) => lab.lab.nodes.forEach(({ name }) => lab.order(name, body));
   const fault = (rule: object) => {
     const usual = { id: 'f', from: [], to: [], traffic: {}, chancePpm: 1_000_000, count: 0, until: NEVER };
-    order({ type: 'FaultOrdered', rule: { ...usual, effect: { kind: 'loss' }, ...rule } });
-    return () => order({ type: 'FaultLifted', id: 'f' });
+    order(recordOf(hostInputs, { type: 'FaultOrdered', rule: { ...usual, effect: { kind: 'loss' }, ...rule } }));
+    return () => order(recordOf(hostInputs, { type: 'FaultLifted', id: 'f' }));
   };
   if (managers > 0) say('host1', 'docker swarm init');
   for (const [index, host] of managers > 0 ? HOSTS.slice(1).entries() : []) {

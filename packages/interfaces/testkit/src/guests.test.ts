@@ -1,7 +1,8 @@
 // What a guest runtime can rely on, shown with one that runs a made-up binary format.
 
+import { hostInputs } from '@netreel/host/records';
 import type { Ending, GuestRuntime, Program } from '@netreel/process';
-import { type AnyRecord, NEVER, SECOND } from '@netreel/sim';
+import { NEVER, SECOND, recordOf } from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';
 
 function labWithGuests() {
@@ -48,19 +49,22 @@ it('tells a guest once that its container has ended', () => {
 
 it('tells a guest that its host has lost power', () => {
   const { lab, heard } = labWithGuests();
-  lab.order('host1', {
-    type: 'FaultOrdered',
-    rule: {
-      id: 'x',
-      from: ['host1'],
-      to: [],
-      traffic: {},
-      effect: { kind: 'power-loss' },
-      chancePpm: 1_000_000,
-      count: 0,
-      until: NEVER,
-    },
-  } as AnyRecord);
+  lab.order(
+    'host1',
+    recordOf(hostInputs, {
+      type: 'FaultOrdered',
+      rule: {
+        id: 'x',
+        from: ['host1'],
+        to: [],
+        traffic: {},
+        effect: { kind: 'power-loss' },
+        chancePpm: 1_000_000,
+        count: 0,
+        until: NEVER,
+      },
+    }),
+  );
   lab.wait(SECOND);
   expect(heard).toEqual(['power-loss']);
 });

@@ -1,5 +1,6 @@
 import type { OutsideNews } from '@netreel/host';
-import type { AnyRecord, LabSpec } from '@netreel/sim';
+import { hostInputs, outsideInputs, type programInputs } from '@netreel/host/records';
+import { type LabSpec, type RecordOf, recordOf } from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';
 
 const SECOND = 1_000_000_000;
@@ -17,15 +18,17 @@ class LabWithOutside extends TestLab {
   }
 
   connect(connection: number, port: number, protocol = 'tcp'): void {
-    this.order('router', { type: 'OutsideConnected', connection, protocol, address: HOST1, port } as AnyRecord);
+    this.order(
+      'router',
+      recordOf(outsideInputs, { type: 'OutsideConnected', connection, protocol, address: HOST1, port }),
+    );
   }
 
   say(connection: number, text: string): void {
-    this.order('router', {
-      type: 'OutsideSent',
-      connection,
-      payload: new TextEncoder().encode(text),
-    } as unknown as AnyRecord);
+    this.order(
+      'router',
+      recordOf(outsideInputs, { type: 'OutsideSent', connection, payload: new TextEncoder().encode(text) }),
+    );
     this.wait(SECOND);
   }
 
@@ -56,17 +59,20 @@ describe('a published port', () => {
     lab.typed('host1', 'docker run -d --name web -p 8080:80 -p 127.0.0.1:53:53/udp --restart always nginx');
     lab.typed('host1', 'docker run -d --name other -p 9090:90 nginx');
     lab.typed('host1', 'docker rm -f other');
-    lab.order('host1', {
-      type: 'FaultOrdered',
-      rule: {
-        id: 'dark',
-        from: ['host1'],
-        to: [],
-        traffic: {},
-        effect: { kind: 'power-loss' },
-        until: lab.now + SECOND,
-      },
-    } as unknown as AnyRecord);
+    lab.order(
+      'host1',
+      recordOf(hostInputs, {
+        type: 'FaultOrdered',
+        rule: {
+          id: 'dark',
+          from: ['host1'],
+          to: [],
+          traffic: {},
+          effect: { kind: 'power-loss' },
+          until: lab.now + SECOND,
+        },
+      }),
+    );
     lab.wait(2 * SECOND);
     const ports = [
       { protocol: 'udp', address: 0x7f00_0001, port: 53 },
@@ -90,7 +96,7 @@ describe('a published port', () => {
     lab.connect(1, 8080);
     lab.say(1, GET);
     expect(lab.heard(1)).toMatch(/^HTTP\/1\.1 200 OK[^]*Welcome to nginx!/);
-    lab.order('router', { type: 'OutsideClosed', connection: 1, reset: false } as AnyRecord);
+    lab.order('router', recordOf(outsideInputs, { type: 'OutsideClosed', connection: 1, reset: false }));
     lab.wait(SECOND);
     expect(lab.kinds(1).filter((kind) => kind !== 'data')).toEqual(['taken', 'ended']);
     expect(lab.typed('router', 'netstat -tn | grep -c ESTABLISHED')).toBe('0\n');
@@ -108,10 +114,10 @@ describe('a published port', () => {
     lab.say(3, GET);
     lab.wait(10 * SECOND);
     expect(lab.heard(3).length).toBe(512 * 1024);
-    lab.order('router', { type: 'OutsideRead', connection: 3, total: 100_000 } as AnyRecord);
+    lab.order('router', recordOf(outsideInputs, { type: 'OutsideRead', connection: 3, total: 100_000 }));
     lab.wait(10 * SECOND);
     expect(lab.heard(3).length).toBe(512 * 1024 + 100_000);
-    lab.order('router', { type: 'OutsideClosed', connection: 3, reset: true } as AnyRecord);
+    lab.order('router', recordOf(outsideInputs, { type: 'OutsideClosed', connection: 3, reset: true }));
     lab.wait(SECOND);
     expect(lab.typed('host1', 'docker exec web netstat -tn | grep -c ESTABLISHED')).toBe('0\n');
   });
@@ -143,8 +149,8 @@ describe("a program of the user's machine in a container", () => {
   const lab = new LabWithOutside({ ...labOf(1, 1, false), realPrograms: ['/opt/tools/psql'] });
   const program = (): number =>
     (lab.news.filter(({ kind }) => kind === 'program').pop() as { program: number }).program;
-  const does = (type: string, body: object): void => {
-    lab.order('host1', { type, program: program(), ...body } as AnyRecord);
+  const does = (input: RecordOf<typeof programInputs>): void => {
+    lab.order('host1', input);
     lab.wait(SECOND);
   };
 
@@ -158,8 +164,8 @@ describe("a program of the user's machine in a container", () => {
       env: expect.arrayContaining(['PGHOST=db']) as unknown,
       window: null,
     });
-    does('ProgramWrote', { stream: 'stderr', text: 'no server\n' });
-    does('ProgramEnded', { status: 2 });
+    does({ type: 'ProgramWrote', program: program(), stream: 'stderr', text: 'no server\n' });
+    does({ type: 'ProgramEnded', program: program(), status: 2 });
     expect(lab.typed('host1', 'docker inspect -f {{.State.ExitCode}} list; docker logs list')).toBe('2\nno server\n');
   });
 

@@ -1,7 +1,7 @@
 // A host's wall clock can be stepped. Dates follow it, and timers do not.
 
-import { type AnyRecord, NEVER, SECOND, foldCommits } from '@netreel/sim';
-import { emptyHostTables, evolveHost } from '@netreel/host';
+import { NEVER, SECOND, foldCommits, recordOf } from '@netreel/sim';
+import { emptyHostTables, evolveHost, hostInputs } from '@netreel/host';
 import { TestLab, labOf } from './lab.js';
 
 const DAY_NS = 86_400 * SECOND;
@@ -11,20 +11,23 @@ const run = (line: string, host = 'host1') => {
   return `${stdout}${stderr}`.trim();
 };
 const step = (id: string, stepNs: number) =>
-  lab.order('host1', {
-    type: 'FaultOrdered',
-    rule: {
-      id,
-      from: ['host1'],
-      to: [],
-      traffic: {},
-      effect: { kind: 'date', stepNs },
-      chancePpm: 1_000_000,
-      count: 0,
-      until: NEVER,
-    },
-  } as AnyRecord);
-const lift = (id: string) => lab.order('host1', { type: 'FaultLifted', id } as AnyRecord);
+  lab.order(
+    'host1',
+    recordOf(hostInputs, {
+      type: 'FaultOrdered',
+      rule: {
+        id,
+        from: ['host1'],
+        to: [],
+        traffic: {},
+        effect: { kind: 'date', stepNs },
+        chancePpm: 1_000_000,
+        count: 0,
+        until: NEVER,
+      },
+    }),
+  );
+const lift = (id: string) => lab.order('host1', recordOf(hostInputs, { type: 'FaultLifted', id }));
 
 beforeAll(() => {
   for (const image of ['busybox', 'node:20', 'redis']) run(`docker pull ${image}`);

@@ -4,7 +4,7 @@ import { historyCodec } from './rooms.js';
 import { xxh32 } from './xxh32.js';
 
 const bytesOf = (length: number): Buffer => Buffer.from(Array.from({ length }, (_, at) => at * 7));
-const frame = (buffer: Buffer): object => ({
+const frame = (buffer: Buffer) => ({
   type: 'FrameCrossed',
   transit: false,
   frame: { buffer, start: 0, end: buffer.length },
@@ -12,7 +12,7 @@ const frame = (buffer: Buffer): object => ({
   segmentBytes: 0,
   sender: '',
 });
-const commitOf = (...bodies: object[]): Commit => ({
+const commitOf = <Bodies extends AnyRecord[]>(...bodies: Bodies): Commit => ({
   node: 'host1',
   number: 1,
   from: 0,
@@ -25,7 +25,7 @@ const commitOf = (...bodies: object[]): Commit => ({
     causeSequence: 0,
     target: 1,
     arrivesAt: 20,
-    body: body as AnyRecord,
+    body,
   })),
 });
 const linkOf = (bytes: Uint8Array): string => chainHash(genesisHash('host1'), bytes);

@@ -1,17 +1,9 @@
 // The Node.js programs of a recorded run, as its records show them.
 
+import { engineEvents } from '@netreel/engine/events';
 import { EXIT, UserError } from '@netreel/errors';
 import { didYouMean } from '@netreel/scenario';
-import { type Commit, type SimTime, formatTime } from '@netreel/sim';
-
-interface Mark {
-  /** Only real programs have them. */
-  readonly callNames?: string;
-  readonly container: string;
-  readonly pid: number;
-  readonly program: string;
-  readonly ended: boolean;
-}
+import { type Commit, type SimTime, formatTime, isRecord } from '@netreel/sim';
 
 interface RecordedProgram {
   readonly host: string;
@@ -34,10 +26,9 @@ export class RecordedPrograms {
 
   learn({ node: host, records }: Commit): void {
     for (const { at, body } of records) {
-      const { name } = body as unknown as { name: string };
-      if (body.type === 'ContainerCreated') this.containers.add(`${host}/${name}`);
-      if (body.type !== 'ProgramMarked') continue;
-      const { container, pid, program, ended, callNames } = body as unknown as Mark;
+      if (isRecord(engineEvents, body, 'ContainerCreated')) this.containers.add(`${host}/${body.name}`);
+      if (!isRecord(engineEvents, body, 'ProgramMarked')) continue;
+      const { container, pid, program, ended, callNames } = body;
       if (!isOfUser(program) || callNames) continue;
       this.programs.set(`${host}/${container}/${pid}`, { host, container, program, endedAt: ended ? at : undefined });
     }

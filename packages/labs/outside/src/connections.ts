@@ -2,7 +2,8 @@
 
 import type { Socket } from 'node:net';
 import type { OutsideNews } from '@netreel/host';
-import type { AnyRecord } from '@netreel/sim';
+import { outsideInputs } from '@netreel/host/records';
+import { type AnyRecord, type RecordOf, recordOf } from '@netreel/sim';
 import { RealStream } from './real-stream.js';
 
 /** The node at which a connection enters the lab, and its destination. */
@@ -64,18 +65,18 @@ export class RealConnections {
   }
 
   send(connection: number, payload: Uint8Array): void {
-    this.give(connection, { type: 'OutsideSent', payload });
+    this.give({ type: 'OutsideSent', connection, payload });
   }
 
   close(connection: number, reset = false): void {
-    this.give(connection, { type: 'OutsideClosed', reset });
+    this.give({ type: 'OutsideClosed', connection, reset });
     this.forget(connection);
   }
 
   /** Submits an input of a connection, unless that has ended. */
-  give<I extends AnyRecord>(connection: number, input: I): void {
-    const connected = this.connected.get(connection);
-    if (connected !== undefined) this.order(connected.node, { ...input, connection });
+  give(input: RecordOf<typeof outsideInputs>): void {
+    const connected = this.connected.get(input.connection);
+    if (connected !== undefined) this.order(connected.node, input);
   }
 
   forget(connection: number): void {
@@ -97,7 +98,7 @@ export class RealConnections {
       return undefined;
     }
     const connection = ++this.last;
-    this.order(node, { type: 'OutsideConnected', connection, protocol, address, port } as AnyRecord);
+    this.order(node, recordOf(outsideInputs, { type: 'OutsideConnected', connection, protocol, address, port }));
     return connection;
   }
 }

@@ -3,7 +3,8 @@
 // after its window is in the journal.
 
 import type { OutsideNews } from '@netreel/host';
-import { type AnyRecord, type LabSpec, MILLISECOND, writeDuration } from '@netreel/sim';
+import { outsideInputs } from '@netreel/host/records';
+import { type AnyRecord, type LabSpec, MILLISECOND, recordOf, writeDuration } from '@netreel/sim';
 import { RealConnections } from './connections.js';
 import { type ForwardedPort, PortForwards } from './port-forwards.js';
 import { RealProcesses } from './real-processes.js';
@@ -121,7 +122,7 @@ export class Outside {
         );
       }
       this.waitedNs += stood;
-      this.admit(node, { type: 'OutsideWaited', connection: 0, ns: stood } as AnyRecord);
+      this.admit(node, recordOf(outsideInputs, { type: 'OutsideWaited', connection: 0, ns: stood }));
     }
     this.admit(node, body);
   }

@@ -2,7 +2,8 @@
 
 import type { OutsideNews } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
-import type { AnyRecord } from '@netreel/sim';
+import { interfaceInputs } from '@netreel/host/records';
+import { type AnyRecord, recordOf } from '@netreel/sim';
 import type { NamespaceHandle } from './enter.js';
 import { type NamespaceEvents, RealNamespace } from './real-namespace.js';
 
@@ -89,7 +90,7 @@ export class RealProcesses {
       made: answered.then((news) => this.given(number, lease, news, make)),
     };
     this.leases.set(number, lease);
-    this.order(node, { type: 'InterfacesLent', lease: number, container } as AnyRecord);
+    this.order(node, recordOf(interfaceInputs, { type: 'InterfacesLent', lease: number, container }));
     return lease;
   }
 
@@ -104,15 +105,12 @@ export class RealProcesses {
     try {
       const borrower = await make(lent, {
         frame: (place, payload, segment) =>
-          this.order(node, {
-            type: 'InterfaceSent',
-            lease: number,
-            interface: place,
-            payload,
-            segment,
-          } as unknown as AnyRecord),
+          this.order(
+            node,
+            recordOf(interfaceInputs, { type: 'InterfaceSent', lease: number, interface: place, payload, segment }),
+          ),
         question: (port, payload) =>
-          this.order(node, { type: 'InterfaceAsked', lease: number, port, payload } as unknown as AnyRecord),
+          this.order(node, recordOf(interfaceInputs, { type: 'InterfaceAsked', lease: number, port, payload })),
         ended: () => this.giveBack(lease),
       });
       if (this.leases.has(number)) lease.borrower = borrower;
@@ -179,6 +177,6 @@ export class RealProcesses {
     const [number] = [...this.leases].find(([, each]) => each === lease) ?? [];
     if (number === undefined) return;
     this.leases.delete(number);
-    this.order(lease.node, { type: 'InterfacesReturned', lease: number } as AnyRecord);
+    this.order(lease.node, recordOf(interfaceInputs, { type: 'InterfacesReturned', lease: number }));
   }
 }

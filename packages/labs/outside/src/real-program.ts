@@ -2,7 +2,8 @@
 // receives the container's input and signals.
 
 import type { OutsideNews } from '@netreel/host';
-import type { AnyRecord } from '@netreel/sim';
+import { programInputs } from '@netreel/host/records';
+import { type AnyRecord, recordOf } from '@netreel/sim';
 import type { NamespacedProcess } from './namespaced-process.js';
 
 type Typed = Extract<OutsideNews, { kind: 'typed' }>;
@@ -81,14 +82,14 @@ export class RealProgram {
   private wrote(stream: 'stdout' | 'stderr', text: string): void {
     if (this.isOver || text === '') return;
     this.written += text.length;
-    this.order(this.node, { type: 'ProgramWrote', program: this.id, stream, text } as AnyRecord);
+    this.order(this.node, recordOf(programInputs, { type: 'ProgramWrote', program: this.id, stream, text }));
     if (this.written - this.passed >= WAITING_MAX) this.child?.pause();
   }
 
   private end(status: number): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.order(this.node, { type: 'ProgramEnded', program: this.id, status } as AnyRecord);
+    this.order(this.node, recordOf(programInputs, { type: 'ProgramEnded', program: this.id, status }));
     this.over();
   }
 }

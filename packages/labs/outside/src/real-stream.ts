@@ -1,8 +1,8 @@
 // Relays between a real program's socket and its connection in the lab, with backpressure both ways.
 
 import type { Socket } from 'node:net';
-import { type OutsideNews, UNREAD_BYTES_MAX } from '@netreel/host';
-import type { AnyRecord } from '@netreel/sim';
+import { type OutsideNews, UNREAD_BYTES_MAX, outsideInputs } from '@netreel/host';
+import { type AnyRecord, recordOf } from '@netreel/sim';
 
 /** Reading from the socket pauses while this many bytes wait in the lab. */
 const UNTAKEN_BYTES_MAX = 512 * 1024;
@@ -59,14 +59,14 @@ export class RealStream {
 
   private give(payload: Buffer): void {
     this.sentBytes += payload.length;
-    this.order({ type: 'OutsideSent', connection: this.connection, payload } as unknown as AnyRecord);
+    this.order(recordOf(outsideInputs, { type: 'OutsideSent', connection: this.connection, payload }));
     if (this.sentBytes - this.acceptedBytes >= UNTAKEN_BYTES_MAX) this.socket.pause();
   }
 
   private close(reset: boolean): void {
     if (this.isOver) return;
     this.isOver = reset;
-    this.order({ type: 'OutsideClosed', connection: this.connection, reset } as AnyRecord);
+    this.order(recordOf(outsideInputs, { type: 'OutsideClosed', connection: this.connection, reset }));
   }
 
   private write(payload: Uint8Array, position: number): void {
@@ -83,7 +83,7 @@ export class RealStream {
       this.written += payload.length;
       if (this.written - this.reported < REPORT_BYTES) return;
       this.reported = this.written;
-      this.order({ type: 'OutsideRead', connection: this.connection, total: this.written } as AnyRecord);
+      this.order(recordOf(outsideInputs, { type: 'OutsideRead', connection: this.connection, total: this.written }));
     });
   }
 }

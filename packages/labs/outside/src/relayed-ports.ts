@@ -1,14 +1,15 @@
 // The conductor's side of `agent-ports.ts`: the clients of one agent's published ports, as connections of the lab.
 
-import type { AnyRecord } from '@netreel/sim';
+import type { outsideInputs } from '@netreel/host/records';
+import type { RecordOf } from '@netreel/sim';
 import type { ConnectionNews, PortReport } from './agent-ports.js';
-import type { RealConnections, Target } from './connections.js';
+import type { RealConnections } from './connections.js';
 import type { ForwardedPort } from './port-forwards.js';
 
-type Input = AnyRecord & Omit<Target, 'node'> & { readonly connection: number; readonly protocol: string };
+type Input = RecordOf<typeof outsideInputs>;
 
 /** An agent can submit no other inputs. */
-const STREAM_INPUTS: readonly string[] = ['OutsideSent', 'OutsideRead', 'OutsideClosed'];
+const STREAM_INPUTS: readonly Input['type'][] = ['OutsideSent', 'OutsideRead', 'OutsideClosed'];
 
 export class RelayedPorts {
   ports: readonly ForwardedPort[] = [];
@@ -37,10 +38,12 @@ export class RelayedPorts {
   }
 
   private submit(node: number, input: Input): void {
-    const { type, connection, protocol, address, port } = input;
+    const { type, connection } = input;
     const known = this.numbers.get(connection);
-    if (known !== undefined && STREAM_INPUTS.includes(type)) return this.connections.give(known, input);
+    if (known !== undefined && STREAM_INPUTS.includes(type))
+      return this.connections.give({ ...input, connection: known });
     if (known !== undefined || type !== 'OutsideConnected') return;
+    const { protocol, address, port } = input;
     const number = this.connections.connect(protocol, { node, address, port }, (news) =>
       this.tell({ ...(news as ConnectionNews), connection }),
     );

@@ -1,9 +1,9 @@
 // Other machines that join a network of the lab. Each replaces a container, and exchanges frames while that container
 // runs.
 
-import { type OutsideNews, type RealInterface, finishChecksum } from '@netreel/host';
+import { type OutsideNews, type RealInterface, finishChecksum, programInputs } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, recordOf } from '@netreel/sim';
 import type { Borrower, RealProcesses } from './real-processes.js';
 import { type TunnelEnds, Tunnels, addressTowards } from './tunnels.js';
 
@@ -107,12 +107,12 @@ export class RemoteMachines {
   }
 
   private end(node: number, program: number, status: number): void {
-    this.order(node, { type: 'ProgramEnded', program, status } as AnyRecord);
+    this.order(node, recordOf(programInputs, { type: 'ProgramEnded', program, status }));
   }
 
   private refuse(node: number, program: number, why: string): void {
     const text = `netreel/machine: ${why}\n`;
-    this.order(node, { type: 'ProgramWrote', program, stream: 'stderr', text } as AnyRecord);
+    this.order(node, recordOf(programInputs, { type: 'ProgramWrote', program, stream: 'stderr', text }));
     this.end(node, program, 1);
   }
 }

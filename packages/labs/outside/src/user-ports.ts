@@ -2,7 +2,8 @@
 
 import { type Socket, connect } from 'node:net';
 import type { OutsideNews } from '@netreel/host';
-import type { AnyRecord } from '@netreel/sim';
+import { outsideInputs } from '@netreel/host/records';
+import { type AnyRecord, recordOf } from '@netreel/sim';
 import type { RealConnections } from './connections.js';
 
 /** A server that listens for `localhost` may have either address. */
@@ -27,7 +28,7 @@ export class UserPorts {
     const socket = this.ports.has(port) ? await connectLoopback(port) : undefined;
     this.early.delete(connection);
     if (socket === undefined) {
-      this.order(node, { type: 'OutsideClosed', connection, reset: true } as AnyRecord);
+      this.order(node, recordOf(outsideInputs, { type: 'OutsideClosed', connection, reset: true }));
       return;
     }
     const stream = this.connections.adopt(connection, node, socket);

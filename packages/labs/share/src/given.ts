@@ -3,8 +3,9 @@
 
 import { posix } from 'node:path';
 import { fromBase64, readArchive, textOf } from '@netreel/docker-api';
+import { hostEvents } from '@netreel/host/records';
 import { namesSecret } from '@netreel/scenario';
-import type { HistoryRecord } from '@netreel/sim';
+import { type HistoryRecord, isRecord } from '@netreel/sim';
 import { namesIdentifier } from './harmless.js';
 import { looksSecret } from './secrets.js';
 
@@ -32,7 +33,8 @@ const ARCHIVE_DEPTH_MAX = 2;
 const TAR_BLOCK_BYTES = 512;
 
 /** A line at a shell's prompt is an event, since its inputs are single keys. */
-export const isGiven = ({ kind, body }: HistoryRecord): boolean => kind === 'input' || body.type === 'ShellLineBegan';
+export const isGiven = ({ kind, body }: HistoryRecord): boolean =>
+  kind === 'input' || isRecord(hostEvents, body, 'ShellLineBegan');
 
 export function givenIn(value: unknown): Given {
   const given: Given = { lines: [], argumentLists: [], variables: [], contents: [], secretPaths: [] };

@@ -2,9 +2,10 @@
 // values are masked in all records and in the other shared files, by as many asterisks as they have bytes.
 
 import { base64Of, bytesOf, fromBase64, textOf } from '@netreel/docker-api';
+import { hostEvents } from '@netreel/host/records';
 import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
 import { maskedScenario, scenarioValues } from '@netreel/scenario';
-import type { AnyRecord, HistoryRecord, LabSpec } from '@netreel/sim';
+import { type AnyRecord, type HistoryRecord, type LabSpec, isRecord } from '@netreel/sim';
 import { isGiven } from './given.js';
 import { KnownSecrets } from './known-secrets.js';
 import { VALUE_LENGTH_MIN, labSecrets, valuesIn } from './secret-values.js';
@@ -54,7 +55,7 @@ export class Redaction {
   maskRecord(body: AnyRecord): AnyRecord {
     const { text, payload } = body as { text?: string; payload?: Uint8Array };
     // A terminal echoes each key by itself.
-    const isSent = SENT.test(body.type) || (body.type === 'ApiStreamed' && /^\S$/u.test(text!));
+    const isSent = SENT.test(body.type) || (isRecord(hostEvents, body, 'ApiStreamed') && /^\S$/u.test(body.text));
     if (!isSent) return this.mask(body);
     const blank = text === undefined ? { payload: Buffer.alloc(payload!.length, '*') } : { text: asterisksFor(text) };
     return { ...body, ...blank };

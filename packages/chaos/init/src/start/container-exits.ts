@@ -2,8 +2,9 @@
 
 import { gravestLine, serviceOf, shapeOf, wholeLines } from '@netreel/drill';
 import type { ContainerRow } from '@netreel/engine';
+import { engineEvents } from '@netreel/engine/events';
 import type { ServiceSummary } from '@netreel/scenario';
-import { type Commit, SECOND, type SimTime } from '@netreel/sim';
+import { type Commit, SECOND, type SimTime, isRecord } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 
 export interface CrashLoop {
@@ -48,15 +49,15 @@ export class ContainerExits {
 
   see({ records }: Commit, node: number, fold: LabFold): void {
     for (const { body, at } of records) {
-      if (body.type !== 'ContainerDied' && body.type !== 'ContainerStarted') continue;
+      if (!isRecord(engineEvents, body, 'ContainerDied') && !isRecord(engineEvents, body, 'ContainerStarted')) continue;
       const rows = fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);
-      const { id, exitCode, restarting } = body as unknown as { id: string; exitCode: number; restarting: boolean };
+      const { id } = body;
       const row = rows.find((each) => each.id === id);
       const service = row && this.services.find(({ name }) => name === serviceOf(row));
       if (row === undefined || service === undefined) continue;
       if (body.type === 'ContainerStarted') this.namespaces.set(id, `${node} ${row.netns}`);
-      else if (restarting || (!this.showsOnlyCrashes && (exitCode !== 0 || !service.isJob))) {
-        this.exited(row, service, { at, exitCode, restarting }, rows);
+      else if (body.restarting || (!this.showsOnlyCrashes && (body.exitCode !== 0 || !service.isJob))) {
+        this.exited(row, service, { at, exitCode: body.exitCode, restarting: body.restarting }, rows);
       }
     }
   }

@@ -1,8 +1,9 @@
 // The outside names that a trial has looked up, and the placeholders that `init` writes for them.
 
+import { hostEvents } from '@netreel/host/records';
 import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import type { ProjectSummary } from '@netreel/scenario';
-import type { Commit } from '@netreel/sim';
+import { type Commit, isRecord } from '@netreel/sim';
 import type { Endpoint } from '../project/requests.js';
 import { type Install, installAdvice } from './package-installs.js';
 import type { TrialRun } from './trial.js';
@@ -25,7 +26,7 @@ const NAMES_MAX = 50;
 const LOCAL_NAME = /\.(internal|local|localhost|localdomain|lab|invalid|[^a-z.][^.]*)$/;
 
 export const missedNamesIn = ({ records }: Commit): string[] =>
-  records.flatMap(({ body }) => (body.type === 'OutsideNameMissed' && 'name' in body ? [String(body.name)] : []));
+  records.flatMap(({ body }) => (isRecord(hostEvents, body, 'OutsideNameMissed') ? [body.name] : []));
 
 interface Tried extends Pick<TrialRun<unknown>, 'failure' | 'missedNames' | 'installs'> {
   /** Grows with what has worked. */

@@ -2,7 +2,9 @@
 
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import type { Streams } from '@netreel/docker-cli';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, isRecord } from '@netreel/sim';
+import { hostEvents } from '../records.js';
+import { answerOf, chunkOf } from './answer-events.js';
 
 export class Exchange {
   onReadable: (() => void) | undefined = undefined;
@@ -28,18 +30,10 @@ export class Exchange {
   }
 
   hear(event: AnyRecord): void {
-    if (event.type === 'ApiStreamed') {
-      const { stream, text } = event as unknown as OutputChunk;
-      this.pieces.push({ stream, text });
-    } else if (event.type === 'ApiAnswered') {
-      const { status, body, output, content, headers } = event as unknown as ApiAnswer;
-      this.answer = {
-        status,
-        body,
-        output: output ?? [],
-        ...(content ? { content } : {}),
-        ...(headers ? { headers } : {}),
-      };
+    if (isRecord(hostEvents, event, 'ApiStreamed')) {
+      this.pieces.push(chunkOf(event));
+    } else if (isRecord(hostEvents, event, 'ApiAnswered')) {
+      this.answer = { output: [], ...answerOf(event) };
     } else {
       return;
     }

@@ -1,7 +1,7 @@
 // Changes of a host's own files, as its events tell them to whoever types on it.
 
-import { textIn, unpacked } from '@netreel/engine';
-import type { AnyRecord, Json } from '@netreel/sim';
+import { engineEvents, textIn, unpacked } from '@netreel/engine';
+import { type AnyRecord, isRecordIn } from '@netreel/sim';
 
 export interface HostFileChange {
   readonly path: string;
@@ -12,28 +12,26 @@ export interface HostFileChange {
   readonly text: string;
 }
 
-interface FileRecord {
-  readonly path: string;
-  readonly kind: 'file' | 'folder' | 'link' | 'mode';
-  readonly mode: number;
-  readonly content: Json;
-  readonly added: Json;
-}
-
 /** Undefined for every other event. */
 export function hostFileChange(event: AnyRecord): HostFileChange | undefined {
-  const { path, kind, mode, content, added } = event as unknown as FileRecord;
+  if (!isRecordIn(engineEvents, event)) return undefined;
   switch (event.type) {
     case 'FileStored':
-      return { path, kind, mode, text: textIn(unpacked(content)) };
+      return {
+        path: event.path,
+        kind: event.kind as HostFileChange['kind'],
+        mode: event.mode,
+        text: textIn(unpacked(event.content)),
+      };
     case 'FileGrown':
-      return { path, kind: 'more', mode: 0, text: textIn(unpacked(added)) };
+      return { path: event.path, kind: 'more', mode: 0, text: textIn(unpacked(event.added)) };
     case 'FileRemoved':
-      return { path, kind: 'gone', mode: 0, text: '' };
+      return { path: event.path, kind: 'gone', mode: 0, text: '' };
     case 'FilePatched':
+      return { path: event.path, kind: 'other', mode: 0, text: '' };
     case 'FileMoved':
     case 'FileLinked':
-      return { path, kind: 'other', mode: 0, text: '' };
+      return { path: event.to, kind: 'other', mode: 0, text: '' };
     default:
       return undefined;
   }

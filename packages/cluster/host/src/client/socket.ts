@@ -2,8 +2,9 @@
 // the node, because they follow from what was typed.
 
 import type { ApiRequest } from '@netreel/docker-api';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, isRecordIn, recordOf } from '@netreel/sim';
 import { type ApiHandler, ApiSide } from '../api-side.js';
+import { hostEvents } from '../records.js';
 
 /** Told of each ApiBegun, ApiStreamed and ApiAnswered of a call. */
 export type Listener = (event: AnyRecord) => void;
@@ -49,7 +50,8 @@ export class DockerSocket {
   }
 
   private tell(event: AnyRecord): void {
-    const { call } = event as unknown as { call: number };
+    if (!isRecordIn(hostEvents, event) || !('call' in event)) return;
+    const { call } = event;
     const listener = this.listeners.get(call);
     if (event.type === 'ApiAnswered') this.listeners.delete(call);
     listener?.(event);
@@ -58,7 +60,7 @@ export class DockerSocket {
 
 function unanswered(call: number): AnyRecord {
   const message = 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?';
-  return {
+  return recordOf(hostEvents, {
     type: 'ApiAnswered',
     call,
     status: 0,
@@ -66,5 +68,5 @@ function unanswered(call: number): AnyRecord {
     output: [],
     content: null,
     headers: null,
-  } as unknown as AnyRecord;
+  });
 }

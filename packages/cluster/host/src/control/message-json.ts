@@ -1,13 +1,12 @@
 // The JSON of a control message. Each host sends each table entry dozens of times, so its bytes are made only once.
 
 import type { TableEntry } from '@netreel/networkdb';
+import { gossipMessages } from '@netreel/networkdb/records';
 import { bytesOf } from '@netreel/process';
-import type { AnyRecord } from '@netreel/sim';
+import { type AnyRecord, type RecordNamed, isRecord } from '@netreel/sim';
 import type { AddressedMessage } from './message.js';
 
-interface WithEntries {
-  readonly entries: readonly TableEntry[];
-}
+type WithEntries = Pick<RecordNamed<typeof gossipMessages, 'TableEntriesSent'>, 'entries'>;
 
 /** A JSON string has no bare quote, so only a key can match. */
 const ENTRIES_START = '"entries":[';
@@ -33,18 +32,14 @@ export function messageJson(prefix: string, { from, to, body }: AddressedMessage
 /** Empties each list of table entries in a copy of `body`, and adds that list to `lists`. */
 function withoutEntries(body: AnyRecord, lists: (readonly TableEntry[])[]): object {
   const emptied = (holder: WithEntries): WithEntries => {
-    lists.push(holder.entries);
+    lists.push(holder.entries as unknown as readonly TableEntry[]);
     return { ...holder, entries: [] };
   };
-  switch (body.type) {
-    case 'TableEntriesSent':
-      return emptied(body as AnyRecord & WithEntries);
-    case 'TableSyncAnswered':
-    case 'TableSyncReturned':
-      return { ...body, tables: (body as AnyRecord & { readonly tables: WithEntries[] }).tables.map(emptied) };
-    default:
-      return body;
+  if (isRecord(gossipMessages, body, 'TableEntriesSent')) return emptied(body);
+  if (isRecord(gossipMessages, body, 'TableSyncAnswered') || isRecord(gossipMessages, body, 'TableSyncReturned')) {
+    return { ...body, tables: (body.tables as readonly WithEntries[]).map(emptied) };
   }
+  return body;
 }
 
 function bytesOfEntry(entry: TableEntry): Uint8Array {

@@ -28,6 +28,9 @@ const SHAPES = new Map<unknown, RecordShape>(
 /** The numbers in these fields are indexes of nodes. */
 const NODE_FIELDS: ReadonlySet<string> = new Set(['node', 'from', 'nodes', 'managers', 'voters']);
 
+/** A body from the wire, before `isBody` has compared it with its table. */
+type UncheckedBody = Fields & AnyRecord;
+
 const isText = (value: unknown): boolean => typeof value === 'string';
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
@@ -36,13 +39,13 @@ const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =
 /** Undefined unless `value` is a known message of the channel with this port, between two daemons of the lab. */
 export function checkedMessage(value: unknown, nodes: readonly NodeSpec[], port: number): AddressedMessage | undefined {
   if (!Array.isArray(value) || typeof value[2] !== 'object' || value[2] === null) return undefined;
-  const [from, to, body] = value as [number, number, Fields & AnyRecord];
+  const [from, to, body] = value as [number, number, UncheckedBody];
   const isDaemon = (node: unknown): boolean => isCount(node) && node < nodes.length && nodes[node]!.kind !== 'router';
   const isAddressed = isDaemon(from) && (body.type === 'Hello' ? to === ANY_NODE : isDaemon(to));
   return isAddressed && isBody(body, port, isDaemon) ? { from, to, body } : undefined;
 }
 
-function isBody(body: Fields & AnyRecord, port: number, isDaemon: (node: unknown) => boolean): boolean {
+function isBody(body: UncheckedBody, port: number, isDaemon: (node: unknown) => boolean): boolean {
   if (body.type === 'Hello') return port === CLUSTER_PORT;
   if (body.type === 'Welcome') return port === CLUSTER_PORT && (isCount(body['seen']) || isText(body['seen']));
   const fields = SHAPES.get(body.type)?.fields;

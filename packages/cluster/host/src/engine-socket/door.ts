@@ -1,16 +1,10 @@
 // The engine as its socket reaches it.
 
-import type {
-  AnswerHead,
-  ApiAnswer,
-  ApiRequest,
-  CallListener,
-  EngineDoor,
-  OpenedCall,
-  OutputChunk,
-} from '@netreel/docker-api';
-import { type AnyRecord, MICROSECOND, type MachinePort } from '@netreel/sim';
+import type { AnswerHead, ApiRequest, CallListener, EngineDoor, OpenedCall } from '@netreel/docker-api';
+import { type AnyRecord, MICROSECOND, type MachinePort, isRecord } from '@netreel/sim';
+import { answerOf, chunkOf } from '../client/answer-events.js';
 import type { DockerSocket } from '../client/socket.js';
+import { hostEvents } from '../records.js';
 
 /** How long a call is on its way. Were it none, a program that asks again and again would stop time. */
 const WAY_NS = 100 * MICROSECOND;
@@ -47,21 +41,13 @@ export class SocketDoor implements EngineDoor {
 }
 
 function tell(listener: CallListener, event: AnyRecord): void {
-  const told = event as unknown as AnswerHead & OutputChunk & ApiAnswer & { readonly media: string };
-  if (event.type === 'ApiBegun') {
-    listener.begun({ status: told.status, framing: told.framing, duplex: told.duplex, type: told.media });
-  } else if (event.type === 'ApiStreamed') {
-    listener.piece({ stream: told.stream, text: told.text });
-  } else if (told.status === 0) {
-    listener.lost();
-  } else {
-    const { status, body, output, content, headers } = told;
-    listener.answered({
-      status,
-      body,
-      ...(output ? { output } : {}),
-      ...(content ? { content } : {}),
-      ...(headers ? { headers } : {}),
-    });
+  if (isRecord(hostEvents, event, 'ApiBegun')) {
+    const { status, framing, duplex, media } = event;
+    listener.begun({ status, framing: framing as AnswerHead['framing'], duplex, type: media });
+  } else if (isRecord(hostEvents, event, 'ApiStreamed')) {
+    listener.piece(chunkOf(event));
+  } else if (isRecord(hostEvents, event, 'ApiAnswered')) {
+    if (event.status === 0) listener.lost();
+    else listener.answered(answerOf(event));
   }
 }

@@ -1,8 +1,9 @@
 // Notices reconnect storms: during a fault, a container's connections fail as fast as it can open them.
 
-import type { AnyRecord, LabSpec, Machine, SimTime } from '@netreel/sim';
+import { type LabSpec, type Machine, type SimTime, recordOf } from '@netreel/sim';
 import { type Address, formatAddress } from '@netreel/wire';
 import type { HostNode } from '../host.js';
+import { hostEvents } from '../records.js';
 import { describeFault } from './describe.js';
 
 interface FailedConnection {
@@ -45,13 +46,15 @@ export class StormWatch {
       if (toServer > server.toServer) server = { address, port, toServer };
     }
     this.hasSeenOne = true;
-    this.machine.emit({
-      type: 'ReconnectStormSeen',
-      container: client.name,
-      connections: failed.length,
-      spanNs: this.machine.now() - failed.reduce((first, { openedAt }) => Math.min(first, openedAt), Infinity),
-      ...server,
-      faults: [...faults.values()].map(describeFault).join('; '),
-    } as AnyRecord);
+    this.machine.emit(
+      recordOf(hostEvents, {
+        type: 'ReconnectStormSeen',
+        container: client.name,
+        connections: failed.length,
+        spanNs: this.machine.now() - failed.reduce((first, { openedAt }) => Math.min(first, openedAt), Infinity),
+        ...server,
+        faults: [...faults.values()].map(describeFault).join('; '),
+      }),
+    );
   }
 }

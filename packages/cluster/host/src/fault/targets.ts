@@ -1,7 +1,8 @@
 // The containers, links and networks that fault rules name, and the record that a host has one of them.
 
 import type { EngineTables } from '@netreel/engine';
-import { type AnyRecord, type Machine, reportCaveat } from '@netreel/sim';
+import { type Machine, recordOf, reportCaveat } from '@netreel/sim';
+import { hostEvents } from '../records.js';
 import { declarationOf } from './effects/all.js';
 import { isFrom } from './match.js';
 import { containersNamed } from './named.js';
@@ -81,7 +82,7 @@ export class FoundTargets {
     const description = describeTarget(target);
     if (found.has(description)) return;
     this.found.set(rule, found.add(description));
-    this.machine.emit({ type: 'FaultTargetFound', rule: id, target: description } as AnyRecord);
+    this.machine.emit(recordOf(hostEvents, { type: 'FaultTargetFound', rule: id, target: description }));
   }
 
   private has(rule: FaultRule, { kind, name }: FaultTarget): boolean {

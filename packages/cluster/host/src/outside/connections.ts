@@ -1,7 +1,7 @@
 // Connections between a lab and real programs, at the node where they enter or leave it.
 
 import type { Kernel } from '@netreel/kernel';
-import { type AnyRecord, assert, unreachable } from '@netreel/sim';
+import { type AnyRecord, assert, isRecordIn, unreachable } from '@netreel/sim';
 import { HOST_NETNS } from '../drivers/bridge.js';
 import type { TellOutside } from './news.js';
 import { type OutsideInput, outsideInputs } from './records.js';
@@ -23,8 +23,8 @@ export class OutsideConnections {
 
   /** Takes an input that is about connections; false for any other. */
   takes(body: AnyRecord): boolean {
-    if (!Object.hasOwn(outsideInputs, body.type)) return false;
-    this.onInput(body as OutsideInput);
+    if (!isRecordIn(outsideInputs, body)) return false;
+    this.onInput(body);
     return true;
   }
 

@@ -3,9 +3,9 @@
 
 import { DEFAULT_PATH, type EngineTables } from '@netreel/engine';
 import type { RealNews, RealProgram, Signal, WantedProgram } from '@netreel/process';
-import { type AnyRecord, type Machine, unreachable } from '@netreel/sim';
+import { type AnyRecord, type Machine, isRecordIn, unreachable } from '@netreel/sim';
 import type { OutsideNews, TellOutside } from './news.js';
-import { type ProgramInput, programInputs } from './records.js';
+import { programInputs } from './records.js';
 
 /** What Docker sets where nobody else does: the user's machine has its own. */
 const OF_CONTAINERS: ReadonlySet<string> = new Set([DEFAULT_PATH, 'HOME=/root']);
@@ -24,9 +24,8 @@ export class OutsidePrograms {
   }
 
   /** Takes an input that is about them; false for any other. */
-  takes(body: AnyRecord): boolean {
-    if (!Object.hasOwn(programInputs, body.type)) return false;
-    const input = body as ProgramInput;
+  takes(input: AnyRecord): boolean {
+    if (!isRecordIn(programInputs, input)) return false;
     const program = this.running.get(input.program);
     switch (input.type) {
       case 'ProgramWrote':

@@ -3,7 +3,7 @@
 
 import { type EngineTables, findContainer, isRefusal, isRunning } from '@netreel/engine';
 import { type Kernel, type LinkRow, type Outlet, type UdpSocket, VethDevice } from '@netreel/kernel';
-import { type AnyRecord, unreachable } from '@netreel/sim';
+import { type AnyRecord, isRecordIn, unreachable } from '@netreel/sim';
 import {
   ARP,
   ARP_OPERATION,
@@ -53,9 +53,8 @@ export class RealInterfaces {
   ) {}
 
   /** Takes an input that is about them; false for any other. */
-  takes(body: AnyRecord): boolean {
-    if (!Object.hasOwn(interfaceInputs, body.type)) return false;
-    const input = body as InterfaceInput;
+  takes(input: AnyRecord): boolean {
+    if (!isRecordIn(interfaceInputs, input)) return false;
     switch (input.type) {
       case 'InterfacesLent':
         this.lend(input.lease, input.container);

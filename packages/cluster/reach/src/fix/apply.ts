@@ -1,9 +1,9 @@
 // Makes a change in a copy of the lab.
 
 import { type Amendment, MTU_OPTION, mtuOf } from '@netreel/engine';
-import { HOST_NETNS, type HostNode, RouterNode } from '@netreel/host';
+import { HOST_NETNS, type HostNode, RouterNode, hostInputs } from '@netreel/host';
 import { reopen } from '@netreel/kernel';
-import type { AnyRecord } from '@netreel/sim';
+import { recordOf } from '@netreel/sim';
 import type { Place } from '../explain/cause.js';
 import { publishedPortsOf } from '../explain/fixes.js';
 import { Scene } from '../explain/scene.js';
@@ -41,7 +41,7 @@ export function applyChange(lab: RestoredLab, change: Change, protocol: string):
       return true;
     case 'lift':
       for (const [node, live] of lab.nodes) {
-        lab.act(node, () => live.faults.onInput({ type: 'FaultLifted', id: change.fault } as AnyRecord));
+        lab.act(node, () => live.faults.onInput(recordOf(hostInputs, { type: 'FaultLifted', id: change.fault })));
       }
       return true;
   }

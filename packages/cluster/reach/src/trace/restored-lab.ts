@@ -1,8 +1,8 @@
 // A copy of a lab that is made from its tables alone, so no program of the lab runs again.
 
-import { HOST_NETNS, type HostNode, RestoredNode, type RouterNode } from '@netreel/host';
+import { HOST_NETNS, type HostNode, RestoredNode, type RouterNode, hostEvents, hostInputs } from '@netreel/host';
 import { type ListeningSocket, restoreFlows } from '@netreel/kernel';
-import { type AnyRecord, type Behaviour, SECOND, type SimTime } from '@netreel/sim';
+import { type Behaviour, SECOND, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import type { ShellLine } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import { type Address, FramePool, PROTOCOL } from '@netreel/wire';
@@ -45,9 +45,11 @@ export class RestoredLab extends LabCopy {
     const restored = new Map<number, RestoredNode>();
     const exits: number[] = [];
     const world = new World(fold.lab, {
-      recording: ({ type }) => type === 'HostCommandEnded',
+      recording: (body) => isRecord(hostEvents, body, 'HostCommandEnded'),
       sink: ({ records }) =>
-        exits.push(...records.map(({ body }) => (body as AnyRecord & { exitCode: number }).exitCode)),
+        exits.push(
+          ...records.flatMap(({ body }) => (isRecord(hostEvents, body, 'HostCommandEnded') ? body.exitCode : [])),
+        ),
       become: (machine) => {
         const { kind, tables } = fold.nodes[machine.index]!;
         machine.seed ^= seedMask;
@@ -112,7 +114,9 @@ export class RestoredLab extends LabCopy {
   type(node: number, line: ShellLine): number | undefined {
     const call = this.exits.length;
     const live = this.live(node);
-    this.act(node, () => live.onInput({ type: 'HostCommanded', call, line, piped: true, files: null } as AnyRecord));
+    this.act(node, () =>
+      live.onInput(recordOf(hostInputs, { type: 'HostCommanded', call, line, piped: true, files: null })),
+    );
     this.runUntil(() => this.exits.length > call, COMMAND_TIMEOUT_NS);
     return this.exits[call];
   }

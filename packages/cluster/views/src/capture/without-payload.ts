@@ -1,30 +1,37 @@
 // Records without what programs said to each other over the network: headers stay, what follows them is zeros of the
 // same length.
 
-import { type AnyRecord, type FrameBytes, type HistoryRecord, isOmitted } from '@netreel/sim';
+import { interfaceInputs, outsideInputs, underlayMessages } from '@netreel/host/records';
+import { type AnyRecord, type HistoryRecord, isOmitted, isRecord, recordOf } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, IPV4, IPV4_FRAGMENT, PROTOCOL, TCP, UDP, VXLAN, VXLAN_PORT, read16 } from '@netreel/wire';
 
 /** Inputs that hold what a real program sent. */
-const SENT: ReadonlySet<string> = new Set(['OutsideSent', 'InterfaceSent', 'InterfaceAsked']);
+const isSent = (body: AnyRecord) =>
+  isRecord(outsideInputs, body, 'OutsideSent')
+  || isRecord(interfaceInputs, body, 'InterfaceSent')
+  || isRecord(interfaceInputs, body, 'InterfaceAsked');
 
 /** Whether a record holds what a real program sent. */
-export const isRealPayload = ({ body }: HistoryRecord): boolean => SENT.has(body.type);
+export const isRealPayload = ({ body }: HistoryRecord): boolean => isSent(body);
 
 export function withoutPayload<R extends HistoryRecord>(record: R): R {
   const { body } = record;
-  if (body.type === 'FrameCrossed' && !isOmitted(record)) {
-    const { frame } = body as unknown as { readonly frame: FrameBytes };
+  if (isRecord(underlayMessages, body, 'FrameCrossed') && !isOmitted(record)) {
+    const { frame } = body;
     const buffer = headersOf(frame.buffer.subarray(frame.start, frame.end));
-    return { ...record, body: { ...body, frame: { buffer, start: 0, end: buffer.length } } as AnyRecord };
+    return {
+      ...record,
+      body: recordOf(underlayMessages, { ...body, frame: { buffer, start: 0, end: buffer.length } }),
+    };
   }
-  if (!isRealPayload(record)) return record;
-  const { payload } = body as unknown as { readonly payload: Uint8Array };
+  if (!isSent(body)) return record;
+  const { payload } = body;
   return {
     ...record,
     body: {
       ...body,
       payload: body.type === 'InterfaceSent' ? headersOf(payload) : new Uint8Array(payload.length),
-    } as AnyRecord,
+    } satisfies typeof body,
   };
 }
 

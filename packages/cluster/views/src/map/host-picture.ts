@@ -1,9 +1,9 @@
 // The picture of one host as it changes: what was touched is drawn again, all else stays as it was. A run of a thousand
 // containers is a thousand changes, not a thousand pictures of a thousand containers.
 
-import { type EngineTables, isHostMode } from '@netreel/engine';
+import { type EngineTables, engineEvents, isHostMode } from '@netreel/engine';
 import type { HostTables } from '@netreel/host';
-import type { AnyRecord, LabSpec } from '@netreel/sim';
+import { type AnyRecord, type LabSpec, isRecord } from '@netreel/sim';
 import {
   type ApartMap,
   type EndpointMap,
@@ -59,12 +59,14 @@ export class HostPicture {
     else if (typeof container === 'string') this.containers.add(container);
     if (type.startsWith('Endpoint') && typeof id === 'string') this.endpoints.add(id);
     // One that comes again stands behind those that stayed.
-    if (type === 'EndpointLeft') this.forget(id as string);
-    if (type === 'NetworkCreated' || type === 'NetworkRemoved') this.networks.add(id as string);
+    if (isRecord(engineEvents, event, 'EndpointLeft')) this.forget(event.id);
+    if (isRecord(engineEvents, event, 'NetworkCreated') || isRecord(engineEvents, event, 'NetworkRemoved'))
+      this.networks.add(event.id);
     else if (typeof network === 'string') this.networks.add(network);
     // Who shares a namespace is drawn with the name of its owner.
     if (type.startsWith('Sandbox')) this.namespaces.add(netns as string);
-    if (type === 'ContainerRenamed') this.namespaces.add(this.tables.engine.containers.get(id as string)?.netns ?? '');
+    if (isRecord(engineEvents, event, 'ContainerRenamed'))
+      this.namespaces.add(this.tables.engine.containers.get(event.id)?.netns ?? '');
   }
 
   /** What looks different since the last call. */

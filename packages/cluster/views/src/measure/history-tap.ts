@@ -1,13 +1,16 @@
 // Passes the records of a history to the measures that ask for them. Each node's records come in their order.
 
-import type { EngineEvent } from '@netreel/engine';
-import { serviceNamesOf } from '@netreel/host';
+import type { ContainerSpec } from '@netreel/engine';
+import type { engineEvents } from '@netreel/engine/events';
+import { type hostEvents, serviceNamesOf } from '@netreel/host';
 import { unlessGivenUp } from '@netreel/patterns';
-import type { Commit, HistoryRecord, LabSpec, SimTime } from '@netreel/sim';
+import type { AnyRecord, Commit, LabSpec, RecordNamed, SimTime } from '@netreel/sim';
 import type { Missing } from './meter.js';
 
-type Listener = (record: HistoryRecord, node: number) => void;
-type Event<T> = Extract<EngineEvent, { type: T }>;
+type Tables = typeof engineEvents & typeof hostEvents;
+export type EventName = keyof Tables;
+export type EventNamed<Name extends EventName> = RecordNamed<Tables, Name>;
+type Listener<Body = AnyRecord> = (record: { readonly at: SimTime; readonly body: Body }, node: number) => void;
 
 /** `stream` tells the containers and their outputs apart. */
 export type LineListener = (line: string, at: SimTime, stream: string) => void;
@@ -28,8 +31,8 @@ export class HistoryTap {
   }
 
   /** A listener must not keep a frame, whose buffer is used again. */
-  on(type: string, listener: Listener): void {
-    this.listeners.set(type, [...(this.listeners.get(type) ?? []), listener]);
+  on<Name extends EventName>(type: Name, listener: Listener<EventNamed<Name>>): void {
+    this.listeners.set(type, [...(this.listeners.get(type) ?? []), listener as Listener]);
   }
 
   readonly see = ({ records }: Commit, node: number): void => {
@@ -75,9 +78,8 @@ export class HistoryTap {
       }
     };
     this.flushes.push(flush);
-    this.on('ContainerDied', ({ body }) => flush((body as Event<'ContainerDied'>).id));
-    this.on('OutputWritten', ({ body, at }) => {
-      const output = body as Event<'OutputWritten'>;
+    this.on('ContainerDied', ({ body }) => flush(body.id));
+    this.on('OutputWritten', ({ body: output, at }) => {
       if (output.exec !== '' || !isWanted(output.container)) return;
       const stream = output.container + output.stream;
       const lines = output.text.split('\n');
@@ -92,8 +94,9 @@ export class HistoryTap {
 
   private followNames(): Map<string, Set<string>> {
     const names = new Map<string, Set<string>>();
-    const add: Listener = ({ body }, node) => {
-      const { id, name, spec } = body as Event<'ContainerRenamed'> & { spec?: { labels?: Record<string, string> } };
+    const add: Listener<EventNamed<'ContainerCreated' | 'ContainerRenamed'>> = ({ body }, node) => {
+      const { id, name } = body;
+      const spec = body.type === 'ContainerCreated' ? (body.spec as Partial<ContainerSpec>) : undefined;
       const host = this.lab.nodes[node]!.name;
       const added = [name, ...serviceNamesOf(spec?.labels ?? {})].flatMap((each) => [each, `${host}/${each}`]);
       names.set(id, new Set([...(names.get(id) ?? []), ...added]));

@@ -1,21 +1,14 @@
 // Finds the events at which a measure begins and ends.
 
-import { type AnyRecord, type SimTime, formatTime } from '@netreel/sim';
+import { ruleOf } from '@netreel/host';
+import { type SimTime, formatTime } from '@netreel/sim';
 import type { Marker } from '@netreel/world';
-import type { HistoryTap } from './history-tap.js';
+import type { EventName, EventNamed, HistoryTap } from './history-tap.js';
 import { type EndedRun, type Missing, type Span, type Timed, byTime } from './meter.js';
 
 /** An answer counts only if its request, due at `since`, lies in the span too. */
 type Occurrence = Timed & { readonly since?: SimTime };
 type Occurrences = (run: EndedRun) => readonly Occurrence[] | Missing;
-
-/** The fields of the records that are read here. */
-interface Body extends AnyRecord {
-  readonly id: string;
-  readonly container: string;
-  readonly status: string;
-  readonly rule: { readonly id: string };
-}
 
 export type MarkerFinder = (run: EndedRun, span: Span) => Timed | Missing;
 
@@ -39,8 +32,8 @@ export function watchMarker(marker: Marker, tap: HistoryTap): MarkerFinder {
 
 function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occurrences {
   const found: Occurrence[] = [];
-  const note = (type: string, isIt: (body: Body) => boolean): void =>
-    tap.on(type, ({ body, at }) => isIt(body as Body) && found.push({ at }));
+  const note = <Name extends EventName>(type: Name, isIt: (body: EventNamed<Name>) => boolean): void =>
+    tap.on(type, ({ body, at }) => isIt(body) && found.push({ at }));
   const ofContainer =
     (name: string | undefined): Occurrences =>
     () =>
@@ -49,7 +42,7 @@ function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occu
     case 'fault':
     case 'lifted': {
       const isOfFault = (id: string): boolean => id === marker.name || id.startsWith(`${marker.name}/`);
-      if (marker.kind === 'fault') note('FaultAdded', ({ rule }) => isOfFault(rule.id));
+      if (marker.kind === 'fault') note('FaultAdded', ({ rule }) => isOfFault(ruleOf(rule).id));
       else note('FaultRemoved', ({ id }) => isOfFault(id));
       return () => found;
     }
@@ -63,7 +56,7 @@ function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occu
     case 'unhealthy': {
       const isNamed = tap.containerNamed(marker.name);
       const statuses = new Map<string, string>();
-      tap.on('ContainerStarted', ({ body }) => statuses.delete((body as Body).id));
+      tap.on('ContainerStarted', ({ body }) => statuses.delete(body.id));
       note('HealthChecked', ({ container, status }) => {
         const before = statuses.get(container);
         statuses.set(container, status);

@@ -68,7 +68,7 @@ function outputMeter(source: OutputSource, isSeries: boolean, tap: HistoryTap): 
   const isNamed = tap.containerNamed(of.container);
   const life = { from: NEVER, until: 0 };
   tap.on('ContainerStarted', ({ body, at }) => {
-    if (isNamed(Reflect.get(body, 'id') as string)) life.from = Math.min(life.from, at);
+    if (isNamed(body.id)) life.from = Math.min(life.from, at);
   });
   const logEnd = new LogEnd();
   const givenUp = tap.onLine(of.container, (line, at, stream) => {

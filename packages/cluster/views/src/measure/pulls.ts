@@ -1,13 +1,11 @@
 // Finds the pulls that took time in a history, and the measures that include them.
 
-import { type EngineEvent, type ImageRow, cataloguePullNs, firstImages, storedImage } from '@netreel/engine';
+import { type ImageRow, cataloguePullNs, firstImages, storedImage } from '@netreel/engine';
 import { MILLISECOND, SECOND, type SimTime, hasSetting } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '../caveats.js';
 import type { HistoryTap } from './history-tap.js';
 import { type Span, overlapOf, timeCovered } from './meter.js';
 import { writeQuantity } from './quantity.js';
-
-type Event<T> = Extract<EngineEvent, { type: T }>;
 
 interface HostImages {
   readonly present: Map<string, ImageRow>;
@@ -24,12 +22,12 @@ export class PullLog {
   constructor(tap: HistoryTap) {
     if (hasSetting(tap.lab, 'instant-pulls')) return;
     tap.on('ImageLookedUp', ({ body, at }, node) => {
-      const { id } = body as Event<'ImageLookedUp'>;
+      const { id } = body;
       const { present, lookedUpAt } = this.imagesOf(node);
       if (!present.has(id) && !lookedUpAt.has(id)) lookedUpAt.set(id, at);
     });
     tap.on('ImageStored', ({ body, at }, node) => {
-      const image = storedImage((body as Event<'ImageStored'>).image);
+      const image = storedImage(body.image);
       if (image === undefined) return;
       const host = this.imagesOf(node);
       const from = host.lookedUpAt.get(image.id) ?? at - cataloguePullNs(image, host.present.values());
@@ -37,9 +35,9 @@ export class PullLog {
       host.lookedUpAt.delete(image.id);
       host.present.set(image.id, image);
     });
-    tap.on('ImageRemoved', ({ body }, node) => this.imagesOf(node).present.delete((body as Event<'ImageRemoved'>).id));
+    tap.on('ImageRemoved', ({ body }, node) => this.imagesOf(node).present.delete(body.id));
     tap.on('NoticePosted', ({ body, at }, node) => {
-      const { action, actor } = body as Event<'NoticePosted'>;
+      const { action, actor } = body;
       const download = action === 'pull' ? this.imagesOf(node).download : undefined;
       if (download?.until === at) this.pulls.push({ ...download, image: actor });
     });

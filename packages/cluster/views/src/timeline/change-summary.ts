@@ -1,7 +1,7 @@
 // What some records of one host have changed, in one line.
 
-import type { HistoryRecord } from '@netreel/sim';
-import type { Fields } from './names.js';
+import { kernelEvents } from '@netreel/kernel/events';
+import { type AnyRecord, type HistoryRecord, type RecordNamed, isRecord } from '@netreel/sim';
 
 /** Only the first level that has records is told, since the later ones follow from it. */
 const LEVELS = [
@@ -10,8 +10,11 @@ const LEVELS = [
   /^Endpoint(Joined|Left)$/,
   /^((Link|Address6?)(Added|Deleted|Up|Down|MtuSet)|Rout|Policy|Nft|Ipset|Qdisc)|(Sysctl|Forwarding)Set$/,
 ];
-const RULE_COUNTS: Readonly<Record<string, number>> = { RuleAppended: 1, RuleInserted: 1, RuleDeleted: -1 };
+const RULE_COUNTS = { RuleAppended: 1, RuleInserted: 1, RuleDeleted: -1 };
 const SHOWN = 3;
+
+const isRuleChange = (body: AnyRecord): body is RecordNamed<typeof kernelEvents, keyof typeof RULE_COUNTS> =>
+  body.type in RULE_COUNTS;
 
 export class ChangeSummary {
   private readonly levels = LEVELS.map(() => new Set<string>());
@@ -24,14 +27,15 @@ export class ChangeSummary {
 
   /** `told` is the line of a record that `counts`. */
   add({ body }: HistoryRecord, told: string): void {
-    const { netns, table, chain, rule, policy } = body as unknown as Fields;
-    if (body.type in RULE_COUNTS) {
+    if (isRuleChange(body)) {
+      const { netns, table, chain, rule } = body;
       const key = [netns, table, chain, rule].join(' ');
-      const balance = (this.rules.get(key)?.balance ?? 0) + RULE_COUNTS[body.type]!;
-      this.rules.set(key, { balance, text: `${String(chain)} ${String(rule)}` });
-    } else if (body.type === 'PolicySet') {
+      const balance = (this.rules.get(key)?.balance ?? 0) + RULE_COUNTS[body.type];
+      this.rules.set(key, { balance, text: `${chain} ${rule}` });
+    } else if (isRecord(kernelEvents, body, 'PolicySet')) {
+      const { chain, policy } = body;
       // A chain has one of two policies, so a second change undoes the first.
-      const textOf = (name: unknown): string => `the policy of ${String(chain)} was set to ${String(name)}`;
+      const textOf = (name: string): string => `the policy of ${chain} was set to ${name}`;
       const texts = this.levels.at(-1)!;
       if (!texts.delete(textOf(policy === 'DROP' ? 'ACCEPT' : 'DROP'))) texts.add(textOf(policy));
     } else {

@@ -2,7 +2,8 @@
 // Reads around the commands before that show whether a command or a fault has changed the data.
 
 import { disturbs } from '@netreel/checkers';
-import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay } from '@netreel/sim';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay, isRecord, recordOf } from '@netreel/sim';
 import { type Order, isCrash } from '../operator.js';
 import type { CommandStep, FaultStep, Scenario, Step, StepResult } from './spec.js';
 
@@ -100,8 +101,8 @@ export class FinalReadOrders {
   }
 
   observe(node: number, { body, at }: HistoryRecord): void {
-    const { id, workload, history } = body as unknown as { id: string; workload: string; history: string };
-    if (body.type === 'InterimHistoryKept') {
+    if (isRecord(hostEvents, body, 'InterimHistoryKept')) {
+      const { workload, history } = body;
       for (const each of [...this.workloads].filter(({ step }) => step.workload!.name === workload)) {
         each.calibratedAt ??= at;
         if (history === '') continue;
@@ -110,7 +111,7 @@ export class FinalReadOrders {
       }
     }
     if (this.workloads.size > 0 && isCrash(body)) this.crashes.push(at);
-    if (body.type === 'FaultRemoved') this.faultRemoved(node, id, at);
+    if (isRecord(hostEvents, body, 'FaultRemoved')) this.faultRemoved(node, body.id, at);
   }
 
   private faultRemoved(node: number, id: string, at: SimTime): void {
@@ -201,7 +202,11 @@ function hasFault(steps: readonly Step[]): boolean {
   return knownFaults.get(steps)!;
 }
 
-function orderOf(type: string, { node, step }: RunningWorkload, at: SimTime): Order {
-  const body = { type, workload: step.workload!.name };
+function orderOf(
+  type: 'FinalReadsDeferred' | 'FinalReadsOrdered',
+  { node, step }: RunningWorkload,
+  at: SimTime,
+): Order {
+  const body = recordOf(hostInputs, { type, workload: step.workload!.name });
   return { node, at, body };
 }

@@ -2,7 +2,8 @@
 // clients name the leader, and the hosts name their members. The fault follows one hop of the underlay later.
 
 import type { FaultRule } from '@netreel/host';
-import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { type AnyRecord, type LabSpec, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import type { Order } from '../operator.js';
 import type { FaultStep } from './spec.js';
 
@@ -14,11 +15,7 @@ export const leaderName = (group: string): string => `${group}${LEADER_SUFFIX}`;
 export const groupOfLeader = (name: string): string | undefined =>
   name.endsWith(LEADER_SUFFIX) ? name.slice(0, -LEADER_SUFFIX.length) : undefined;
 
-interface Report {
-  readonly fault: string;
-  readonly leader: string;
-  readonly members: readonly string[];
-}
+type Report = RecordNamed<typeof hostEvents, 'LeaderReported'>;
 
 interface Question {
   readonly step: FaultStep;
@@ -43,21 +40,29 @@ export class LeaderFaults {
   ask(step: FaultStep, index: number, at: SimTime): Order[] {
     const { fault, group, members } = step.leader!;
     this.open.push({ step, index, reports: new Map() });
-    return this.asked.map((node) => ({ node, at, body: { type: 'LeaderAsked', fault, group, members } as AnyRecord }));
+    return this.asked.map((node) => ({
+      node,
+      at,
+      body: recordOf(hostInputs, { type: 'LeaderAsked', fault, group, members }),
+    }));
   }
 
   /** After the last report, returns the step with the rules for the member that leads, or with none. */
-  take(node: number, body: AnyRecord): Pick<Question, 'step' | 'index'> | undefined {
-    const report = body as unknown as Report;
+  take(node: number, report: AnyRecord): Pick<Question, 'step' | 'index'> | undefined {
+    if (!isRecord(hostEvents, report, 'LeaderReported')) return undefined;
     const { name } = this.lab.nodes[node]!;
     const question = this.open.find(({ step, reports }) => step.leader!.fault === report.fault && !reports.has(name));
-    if (question === undefined || question.reports.set(name, report).size < this.asked.length) return undefined;
+    if (question === undefined) return undefined;
+    question.reports.set(name, report);
+    if (question.reports.size < this.asked.length) return undefined;
     this.open.splice(this.open.indexOf(question), 1);
     const reports = this.asked
       .map((each) => this.lab.nodes[each]!.name)
       .map((host) => ({ host, ...question.reports.get(host)! }));
     const member = reports.find(({ leader }) => leader !== '')?.leader ?? '';
-    const hosts = reports.filter(({ members }) => members.includes(member)).map(({ host }) => host);
+    const hosts = reports
+      .filter(({ members }) => (members as readonly string[]).includes(member))
+      .map(({ host }) => host);
     const { step, index } = question;
     if (hosts.length === 0) return { index, step: { ...step, rules: [] } };
     const rules = step.rules.flatMap((rule) => aimedAt(rule, leaderName(step.leader!.group), member, hosts));

@@ -1,6 +1,7 @@
 // A lab continued by a build that plays it differently. A history whose manifest has another seed or latency
 // than it was recorded with stands for that of such a build.
 
+import { hostInputs } from '@netreel/host/records';
 import {
   historyIn,
   manifestOf,
@@ -12,7 +13,7 @@ import {
 } from '@netreel/lab';
 import { type Journal, CALLS_OF_A_LIFE, isPrepared } from '@netreel/runtime';
 import { readScenario } from '@netreel/scenario';
-import { type AnyRecord, type LabSpec, SECOND } from '@netreel/sim';
+import { type LabSpec, SECOND, recordOf } from '@netreel/sim';
 import { RecordedOperator, STEP_CALLS_FROM, ScenarioOperator, sideBySide } from '@netreel/world';
 import { TestHome } from '../testing.js';
 import { continueCommand } from './cluster-continue.js';
@@ -44,7 +45,7 @@ async function recordLab(run: string, file: string, before = (lab: LabSpec): Lab
   const live = { pace: '1x', playsSteps: true, formsSwarm: false, historyBytesMax: 1e9 } as const;
   await journal.create({ ...newManifest(run, { name: run, lab }, file, 'processes', new Date(0)), live });
   const request = { method: 'GET', path: '/_ping', query: {}, body: null };
-  const body = { type: 'ApiCalled', call: 2 * CALLS_OF_A_LIFE + 1, line: 'GET /_ping', request } as AnyRecord;
+  const body = recordOf(hostInputs, { type: 'ApiCalled', call: 2 * CALLS_OF_A_LIFE + 1, line: 'GET /_ping', request });
   const client = new RecordedOperator([{ node: 0, at: SECOND, body }], SECOND);
   const script = new ScenarioOperator({ ...scenario, lab: before(lab) }, STEP_CALLS_FROM);
   await simulate(before(lab), sideBySide(script, client), run, journal);

@@ -1,7 +1,9 @@
 // Collects the commands of one host from its records: the API calls that changed something and succeeded.
 
 import type { ApiRequest } from '@netreel/docker-api';
-import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { type HistoryRecord, type LabSpec, NEVER, type SimTime, isRecord } from '@netreel/sim';
 import { CommandResults, type RecordedCommand } from '@netreel/views';
 import { type Known, dockerWords } from './docker-words.js';
 import { type Input, curlLine, dockerLine, inputLine } from './shell-line.js';
@@ -46,17 +48,6 @@ interface Answer {
   readonly Description?: { readonly Hostname?: string };
 }
 
-/** The fields of the records that are read here. */
-interface Body extends Pick<Call, 'line' | 'request'> {
-  readonly type: string;
-  readonly call: number;
-  readonly id: string;
-  readonly name: string;
-  readonly text: string;
-  readonly status: number;
-  readonly body?: Answer | null;
-}
-
 const CHANGES_NOTHING = /^(GET|HEAD) |\/(wait|resize|auth|session|grpc)$/;
 const UPLOAD_MAX = 1024 * 1024;
 
@@ -85,19 +76,25 @@ export class CommandLog implements Known {
   readonly specOf = (id: string): unknown => this.specs.get(id);
 
   take(record: HistoryRecord): void {
-    const { at, body: fields } = record;
+    const { at, body } = record;
     this.shells.take(record);
     const result = this.results.take(record)!;
-    const { type, call: number, line, request, id, name, text, status, body } = fields as unknown as Body;
-    const call = this.calls.get(number);
-    if (type === 'ContainerCreated' || type === 'NetworkCreated') this.names.set(id, name);
-    else if (type === 'HostCommanded') this.entries.push({ at, command: line, endedAt: NEVER, result });
-    else if (type === 'ApiCalled') this.calls.set(number, { at, line, request, input: [], result });
-    else if (type === 'ApiInputGiven') call?.input.push({ at, text });
-    else if (call !== undefined && (type === 'ApiBegun' || type === 'ApiAnswered')) {
-      if (status > 0 && status < 300 && call.isLogged !== true) this.succeeded(call, at, body ?? {});
+    if (isRecord(engineEvents, body, 'ContainerCreated') || isRecord(engineEvents, body, 'NetworkCreated')) {
+      this.names.set(body.id, body.name);
+    } else if (isRecord(hostInputs, body, 'HostCommanded')) {
+      this.entries.push({ at, command: body.line, endedAt: NEVER, result });
+    } else if (isRecord(hostInputs, body, 'ApiCalled')) {
+      const request = body.request as unknown as ApiRequest;
+      this.calls.set(body.call, { at, line: body.line, request, input: [], result });
+    } else if (isRecord(hostInputs, body, 'ApiInputGiven')) {
+      this.calls.get(body.call)?.input.push({ at, text: body.text });
+    } else if (isRecord(hostEvents, body, 'ApiBegun') || isRecord(hostEvents, body, 'ApiAnswered')) {
+      const call = this.calls.get(body.call);
+      if (call === undefined) return;
+      const answer = body.type === 'ApiAnswered' ? (body.body as Answer | null) : null;
+      if (body.status > 0 && body.status < 300 && call.isLogged !== true) this.succeeded(call, at, answer ?? {});
       call.isLogged = true;
-      if (type === 'ApiAnswered') this.calls.delete(number);
+      if (body.type === 'ApiAnswered') this.calls.delete(body.call);
     }
   }
 

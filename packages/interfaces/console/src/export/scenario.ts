@@ -1,9 +1,18 @@
 // What was done in a run, as a scenario that does it again: commands and faults, each at its moment.
 
-import type { FaultRule } from '@netreel/host';
+import { type FaultRule, hostInputs, ruleOf } from '@netreel/host';
 import { manifestOf, recordsInOrder } from '@netreel/lab';
 import type { Journal, RunManifest } from '@netreel/runtime';
-import { type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, writeDuration } from '@netreel/sim';
+import {
+  type HistoryRecord,
+  type LabSpec,
+  MILLISECOND,
+  NEVER,
+  type SimTime,
+  isRecord,
+  runInputs,
+  writeDuration,
+} from '@netreel/sim';
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import type { ExportedScenario } from '../api.js';
 import { CommandLog, type LoggedCommand } from './command-log.js';
@@ -46,7 +55,8 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
       // Every node is sent every fault.
       if (node === 0 && /^(Fault|Seed)/.test(record.body.type)) orders.push(record);
       if (record.body.type.startsWith('FinalReads')) warn(record.at, 'that final reads wait for the last step');
-      else if (record.body.type === 'LeaderAsked') warn(record.at, 'that a fault hit its member as the leader');
+      else if (isRecord(hostInputs, record.body, 'LeaderAsked'))
+        warn(record.at, 'that a fault hit its member as the leader');
       else if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
     }
   }
@@ -124,15 +134,19 @@ function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[], commands:
 }
 
 function faultSteps(orders: readonly HistoryRecord[], written: (ns: SimTime) => string): TimedStep[] {
-  const bodies = orders.map(({ body }) => body as { rule?: FaultRule; id?: string; seed?: number });
+  const ordered = orders.map(({ body }) =>
+    isRecord(hostInputs, body, 'FaultOrdered') ? ruleOf(body.rule) : undefined,
+  );
   const nameOf = ({ id }: FaultRule): string => id.split('/')[0]!;
   const ids = new Map<string, readonly string[]>();
   const rules: FaultRule[] = [];
-  return orders.flatMap(({ at }, place): TimedStep[] => {
-    const { rule, id, seed } = bodies[place]!;
-    if (seed !== undefined) return [{ at, step: { seed } }];
-    if (rule === undefined) return ids.has(id!) ? [{ at, step: { lift: ids.get(id!) } }] : [];
-    const [name, next] = [nameOf(rule), bodies[place + 1]?.rule];
+  return orders.flatMap(({ at, body }, place): TimedStep[] => {
+    if (isRecord(runInputs, body, 'SeedChanged')) return [{ at, step: { seed: body.seed } }];
+    if (isRecord(hostInputs, body, 'FaultLifted') && ids.has(body.id))
+      return [{ at, step: { lift: ids.get(body.id) } }];
+    const rule = ordered[place];
+    if (rule === undefined) return [];
+    const [name, next] = [nameOf(rule), ordered[place + 1]];
     rules.push(rule);
     // The rules of one fault follow each other.
     if (next !== undefined && nameOf(next) === name && next.until === rule.until && next.id !== rules[0]!.id) return [];

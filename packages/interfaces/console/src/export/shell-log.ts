@@ -1,6 +1,7 @@
 // Collects the commands of one node's sessions of `netreel shell`: the given command, or each line at the prompt.
 
-import { type HistoryRecord, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { type HistoryRecord, NEVER, SECOND, type SimTime, isRecordIn } from '@netreel/sim';
 import { shellWord } from '@netreel/text';
 import type { LoggedCommand } from './command-log.js';
 import { type Input, inputLine } from './shell-line.js';
@@ -14,18 +15,6 @@ interface Command {
   end?: { readonly at: SimTime; readonly exitCode: number };
 }
 
-/** The fields of the records that are read here. */
-interface Body {
-  readonly type: string;
-  readonly call: number;
-  readonly line: string;
-  readonly setUp?: string;
-  readonly tty?: boolean;
-  readonly text: string;
-  readonly signal: string;
-  readonly exitCode: number;
-}
-
 const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
 const INPUT_LENGTH_MAX = 768 * 1024;
 
@@ -37,21 +26,23 @@ export class ShellLog {
   constructor(private readonly warn: (at: SimTime, what: string) => void) {}
 
   take({ at, body }: HistoryRecord): void {
-    const { type, call, line, setUp = '', tty = true, text, signal, exitCode } = body as unknown as Body;
-    if (
-      type === 'ShellLineBegan' ? !/^exit( [^\s;&|]+)?$/.test(line) : type === 'ShellOpened' && (line !== '' || !tty)
-    ) {
+    if (!(isRecordIn(hostInputs, body) || isRecordIn(hostEvents, body)) || !('call' in body)) return;
+    const { call } = body;
+    const begin = (setUp: string, line: string, tty: boolean): void => {
       this.all.push({ at, line: setUp + (line || 'sh'), tty, input: [] });
       this.running.set(call, this.all.at(-1)!);
-    }
+    };
+    if (body.type === 'ShellLineBegan' && !/^exit( [^\s;&|]+)?$/.test(body.line)) begin(body.setUp, body.line, true);
+    if (body.type === 'ShellOpened' && (body.line !== '' || !body.tty)) begin('', body.line, body.tty);
     const command = this.running.get(call);
     if (command === undefined) return;
-    if (type === 'ShellSignalled') command.interruption ??= { at, signal };
-    else if (type === 'ShellInputGiven') {
+    if (body.type === 'ShellSignalled') command.interruption ??= { at, signal: body.signal };
+    else if (body.type === 'ShellInputGiven') {
+      const { text } = body;
       if (command.tty && text.includes(CTRL_C)) command.interruption ??= { at, signal: 'SIGINT' };
       else command.input.push({ at, text: command.tty ? text.replaceAll(CTRL_D, '') : text });
-    } else if (type === 'ShellLineEnded' || type === 'HostCommandEnded') {
-      command.end = { at, exitCode };
+    } else if (body.type === 'ShellLineEnded' || body.type === 'HostCommandEnded') {
+      command.end = { at, exitCode: body.exitCode };
       this.running.delete(call);
     }
   }

@@ -3,8 +3,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type ClientHistory, type HistoryPart, joinHistoryParts } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
+import { hostInputs } from '@netreel/host/records';
 import { type ClientRuntime, type ClientsPlan, type Reply, finalReadsNsOf, runClients } from '@netreel/load';
-import { NEVER, type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
+import { NEVER, type Operation, RandomStream, type SimTime, recordOf, startOperation, suspended } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { readClientHistory } from '@netreel/views';
 import type { CommandResult } from '@netreel/world';
@@ -113,7 +114,10 @@ export class ClientsInLab extends Clients {
   }
 
   order(order: 'read' | 'settle'): void {
-    const body = { type: order === 'read' ? 'FinalReadsDeferred' : 'FinalReadsOrdered', workload: this.plan.link };
+    const body = recordOf(hostInputs, {
+      type: order === 'read' ? 'FinalReadsDeferred' : 'FinalReadsOrdered',
+      workload: this.plan.link,
+    });
     const { operator } = this.lab.driver;
     operator.order({ node: this.node, at: operator.soonest, body });
   }

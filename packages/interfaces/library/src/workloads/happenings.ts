@@ -1,8 +1,9 @@
 // Collects the circumstances of a lab's workloads. It reads the history, which also has the faults that a search adds.
 
 import { type Span, type TypedCommand, disturbs } from '@netreel/checkers';
-import { type HostEvent, hasTrait, ruleOf } from '@netreel/host';
-import { type Commit, NEVER, type SimTime } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { hasTrait, hostEvents, hostInputs, ruleOf } from '@netreel/host';
+import { type Commit, NEVER, type SimTime, isRecord } from '@netreel/sim';
 import { STEP_CALLS_FROM } from '@netreel/world';
 
 export class Happenings {
@@ -16,21 +17,20 @@ export class Happenings {
 
   see({ records }: Commit, node: number): void {
     for (const { at, body } of records) {
-      const event = body as HostEvent;
-      if (event.type === 'InterimHistoryKept') this.receivers.get(event.workload)?.(event.history);
+      if (isRecord(hostEvents, body, 'InterimHistoryKept')) this.receivers.get(body.workload)?.(body.history);
       // Every node records every fault.
-      else if (event.type === 'FaultAdded' && node === 0) {
-        const rule = ruleOf(event.rule);
+      else if (isRecord(hostEvents, body, 'FaultAdded') && node === 0) {
+        const rule = ruleOf(body.rule);
         const isBrief = rule.until === NEVER && hasTrait(rule, 'isMomentary');
         this.faults.push({ id: rule.id, from: at, until: isBrief ? at : rule.until });
-      } else if (event.type === 'FaultRemoved' && node === 0) {
-        for (const fault of this.faults) if (fault.id === event.id) fault.until = Math.min(fault.until, at);
-      } else if (body.type === 'ContainerStarted') {
-        const { id } = body as unknown as { id: string };
+      } else if (isRecord(hostEvents, body, 'FaultRemoved') && node === 0) {
+        for (const fault of this.faults) if (fault.id === body.id) fault.until = Math.min(fault.until, at);
+      } else if (isRecord(engineEvents, body, 'ContainerStarted')) {
+        const { id } = body;
         if (this.started.has(id)) this.crashes.push(at);
         this.started.add(id);
-      } else if (body.type === 'ApiCalled') {
-        const { call, line } = body as unknown as { call: number; line: string };
+      } else if (isRecord(hostInputs, body, 'ApiCalled')) {
+        const { call, line } = body;
         if (call < STEP_CALLS_FROM) continue;
         this.commands.push({ line, label: 'a command of the search', isInjected: true, from: at, until: at });
       }

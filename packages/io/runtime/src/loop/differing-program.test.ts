@@ -1,4 +1,5 @@
-import type { AnyRecord, Commit } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { type Commit, recordOf } from '@netreel/sim';
 import { ProgramComparison, describeProgram, differingProgram } from './differing-program.js';
 
 const SECOND = 1e9;
@@ -16,7 +17,7 @@ function commitOf(digests: string, more: Readonly<Record<string, unknown>> = {},
       at: (place + 1) * SECOND,
       causeNode: 0,
       causeSequence: 0,
-      body: {
+      body: recordOf(engineEvents, {
         type: 'ProgramMarked',
         container,
         pid: 1,
@@ -26,8 +27,11 @@ function commitOf(digests: string, more: Readonly<Record<string, unknown>> = {},
         digest: Number(digest),
         ended: false,
         limit: '',
+        place: '',
+        callNames: '',
+        callChecks: new Uint8Array(),
         ...more,
-      } as unknown as AnyRecord,
+      }),
     })),
   };
 }

@@ -1,21 +1,10 @@
 // Which program did not do the same in two executions of one run. Programs tell the history what they did so far, as a
 // digest (ProgramMarked): the first two that differ say whose, and between which moments.
 
-import { type Commit, type SimTime, formatTime } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { type Commit, type RecordNamed, type SimTime, formatTime, isRecord } from '@netreel/sim';
 
-/** The event, as far as it counts here. */
-interface Mark {
-  readonly type: 'ProgramMarked';
-  readonly container: string;
-  readonly pid: number;
-  readonly program: string;
-  readonly since: SimTime;
-  readonly calls: number;
-  readonly digest: number;
-  readonly limit: string;
-  readonly callNames?: string;
-  readonly callChecks?: Uint8Array;
-}
+type Mark = RecordNamed<typeof engineEvents, 'ProgramMarked'>;
 
 interface PlacedMark extends Mark {
   readonly at: SimTime;
@@ -51,7 +40,7 @@ export class ProgramComparison {
   /** Both executions of a node are told from the same commit on, in order. */
   add(side: Side, node: number, { records }: Commit): void {
     for (const { at, body } of records) {
-      if (body.type === 'ProgramMarked') this.compare(side, node, { ...(body as unknown as Mark), at });
+      if (isRecord(engineEvents, body, 'ProgramMarked')) this.compare(side, node, { ...body, at });
     }
   }
 

@@ -1,7 +1,8 @@
 // How the members of a joint grant tell each other of their windows, over a bus that may lose, repeat and reorder. Each
 // keeps its reports until its next joint grant, and says them again to whoever asks: also to a member's successor.
 
-import { type ControlMessage, controlCodec } from '@netreel/protocol';
+import { type ControlMessage, controlCodec, controlMessages } from '@netreel/protocol';
+import { recordOf } from '@netreel/sim';
 import type { JointPlan, WindowEnded } from './joint-plan.js';
 
 export interface PeersOptions {
@@ -119,7 +120,9 @@ export class Peers {
     const { plan } = waiting;
     const looks = ++waiting.looks;
     if ((looks & (looks - 1)) !== 0 && looks % LOOKS_APART_MAX !== 0) return;
-    const wanted = controlCodec.encodeRecord({ type: 'WindowsWanted', window, index: plan.index } as ControlMessage);
+    const wanted = controlCodec.encodeRecord(
+      recordOf(controlMessages, { type: 'WindowsWanted', window, index: plan.index }),
+    );
     this.members.forEach((node, member) => {
       if (!plan.takesPart(member) || this.reportOf(member, plan.index) !== undefined) return;
       send(node, wanted);

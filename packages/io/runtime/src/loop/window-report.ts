@@ -1,6 +1,8 @@
 // What the conductor needs to know of one window of a node, or of several in a row.
 
-import type { Commit, HistoryRecord, SimTime } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { underlayMessages } from '@netreel/host/records';
+import { type Commit, type HistoryRecord, type SimTime, isRecord } from '@netreel/sim';
 import { isAnswer } from '@netreel/world/operator';
 import { UNSTORED_MAX } from './appender.js';
 
@@ -31,7 +33,7 @@ export class WindowReport {
     for (let place = 0; place < records.length; place++) {
       const record = records[place]!;
       if (record.kind === 'envelope') {
-        if (record.body.type === 'FrameCrossed') report.frames++;
+        if (isRecord(underlayMessages, record.body, 'FrameCrossed')) report.frames++;
         report.arrives(record.target, record.arrivesAt);
       } else if (isAnswer(record)) {
         report.answers.push(record);
@@ -83,5 +85,5 @@ export const mayStayUnstored = (commit: Commit, nth: number): boolean =>
 /** An input, or what the real machine measured: CPU time, or the end of a program at a limit. */
 const isFromOutside = ({ kind, body }: HistoryRecord): boolean =>
   kind === 'input'
-  || body.type === 'CpuCharged'
-  || (body.type === 'ProgramMarked' && Boolean((body as { limit?: string }).limit));
+  || isRecord(engineEvents, body, 'CpuCharged')
+  || (isRecord(engineEvents, body, 'ProgramMarked') && Boolean(body.limit));

@@ -2,8 +2,8 @@
 // a host whose engine is down.
 
 import { randomInt } from 'node:crypto';
-import { bytesOf, missingBytes, textOf } from '@netreel/host';
-import type { AnyRecord, LabSpec } from '@netreel/sim';
+import { bytesOf, hostEvents, hostInputs, missingBytes, textOf } from '@netreel/host';
+import { type AnyRecord, type LabSpec, type RecordOf, isRecord, recordOf } from '@netreel/sim';
 import { STEP_CALLS_FROM } from '@netreel/world';
 import { SHELL_PIECE_BYTES } from './shell-client.js';
 
@@ -79,40 +79,35 @@ export class ShellDesk {
     if (session === undefined) {
       throw new Error('the shell was closed: the lab was reset or restarted, or its output was not read');
     }
-    const order = (type: string, fields = {}): void => this.order(session.node, { type, call, ...fields } as AnyRecord);
+    const order = (input: RecordOf<typeof hostInputs>): void => this.order(session.node, input);
     session.expiry.refresh();
-    if (!session.isStarted) order('ShellOpened', { line: session.line, tty: session.tty });
+    if (!session.isStarted) order({ type: 'ShellOpened', call, line: session.line, tty: session.tty });
     session.isStarted = true;
     if (request.act === 'read') return this.read(call, session);
     const { input, endsInput, size, signal } = request;
     const text = decodeInput(session, input ?? '', endsInput);
-    if (text !== '') order('ShellInputGiven', { text });
-    if (endsInput) order('ShellInputEnded');
+    if (text !== '') order({ type: 'ShellInputGiven', call, text });
+    if (endsInput) order({ type: 'ShellInputEnded', call });
     // `struct winsize` has 16 bits for each.
-    if (size) order('ShellResized', { columns: size[0] & 0xffff, rows: size[1] & 0xffff });
-    if (signal === 'SIGINT') order('ShellSignalled', { signal });
+    if (size) order({ type: 'ShellResized', call, columns: size[0] & 0xffff, rows: size[1] & 0xffff });
+    if (signal === 'SIGINT') order({ type: 'ShellSignalled', call, signal });
     if (signal === 'SIGHUP') this.close(call);
     return { call };
   }
 
   /** Takes a node's answer, once its window is stored; false if it is not for a shell. */
   hear(record: AnyRecord): boolean {
-    const {
-      type,
-      call,
-      stream = 'stderr',
-      text,
-      stderr,
-      exitCode,
-    } = record as AnyRecord & { call: number; stream?: Stream; text?: string; stderr: string; exitCode: number };
+    if (!isRecord(hostEvents, record, 'ApiStreamed') && !isRecord(hostEvents, record, 'HostCommandEnded')) return false;
+    const { type, call } = record;
     const session = this.sessions.get(call);
     if (session === undefined) return false;
-    const bytes = Buffer.from(bytesOf(text ?? stderr));
+    const stream = type === 'ApiStreamed' ? (record.stream as Stream) : 'stderr';
+    const bytes = Buffer.from(bytesOf(type === 'ApiStreamed' ? record.text : record.stderr));
     for (let at = 0; at < bytes.length; at += SHELL_PIECE_BYTES) {
       session.unread.push([stream, bytes.subarray(at, at + SHELL_PIECE_BYTES)]);
     }
     session.unreadBytes += bytes.length;
-    if (type === 'HostCommandEnded') session.exitCode = exitCode;
+    if (type === 'HostCommandEnded') session.exitCode = record.exitCode;
     if (session.unreadBytes > UNREAD_BYTES_MAX) this.close(call);
     session.wake?.();
     return true;
@@ -157,7 +152,7 @@ export class ShellDesk {
     clearTimeout(session.expiry);
     session.wake?.();
     if (session.isStarted && session.exitCode === undefined) {
-      this.order(session.node, { type: 'ShellSignalled', call, signal: 'SIGHUP' } as AnyRecord);
+      this.order(session.node, recordOf(hostInputs, { type: 'ShellSignalled', call, signal: 'SIGHUP' }));
     }
   }
 }

@@ -1,8 +1,10 @@
 // Finds the event after which a trace has had its present answer, by tracing at earlier moments.
 
+import type { ApiRequest } from '@netreel/docker-api';
+import { hostInputs } from '@netreel/host/records';
 import { type Resident, type Target, type TraceAnswer, traceState } from '@netreel/reach';
 import { ReportRedaction } from '@netreel/share';
-import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import { MILLISECOND, SECOND, type SimTime, isRecord } from '@netreel/sim';
 import { type LabFold, Names, type Placed, QUIET_KINDS, RECORD_KINDS, callWords, tellRecord } from '@netreel/views';
 import { rootOf } from './cause-chain.js';
 import { SAME_FAULT_NS } from './index/fault-spans.js';
@@ -205,8 +207,9 @@ async function sinceOf(rewinder: Rewinder, line: EventLine, upTo: SimTime, isGen
 async function orderOf(rewinder: Rewinder, { node, record }: Placed): Promise<{ text: string; isCall: boolean }> {
   const names = new Names(await rewinder.tablesAt(Math.max(0, record.at - 1), [node]), node);
   const text = tellRecord(record, names);
-  if (record.body.type !== 'ApiCalled') return { text, isCall: false };
-  const { line, request } = record.body as unknown as { line: string; request: { method: string; path: string } };
+  if (!isRecord(hostInputs, record.body, 'ApiCalled')) return { text, isCall: false };
+  const { line } = record.body;
+  const request = record.body.request as Pick<ApiRequest, 'method' | 'path'>;
   const isCall = line === `${request.method} ${request.path}`;
   return { text: isCall ? callWords(request, names) : text.replace(/ \([A-Z]+ \/\S*\)$/, ''), isCall };
 }

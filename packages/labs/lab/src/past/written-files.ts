@@ -1,14 +1,15 @@
 // Tells from a history's records how much memory its files would take in a fold.
 
 import type { EngineEvent } from '@netreel/engine';
-import type { AnyRecord } from '@netreel/sim';
+import { engineEvents } from '@netreel/engine/events';
+import { type AnyRecord, isRecord } from '@netreel/sim';
 import type { Placed } from '@netreel/views';
 
 type FilePatched = Extract<EngineEvent, { type: 'FilePatched' }>;
 
 const LARGE_FILE_BYTES = 1024 * 1024;
 
-const isPatch = (event: AnyRecord): event is FilePatched => event.type === 'FilePatched';
+const isPatch = (event: AnyRecord): event is FilePatched => isRecord(engineEvents, event, 'FilePatched');
 
 export const patchesLargeFile = (event: AnyRecord): boolean => isPatch(event) && event.sizeBytes > LARGE_FILE_BYTES;
 

@@ -1,20 +1,12 @@
 // A ping of `unreachable` also fails if it was never sent. That shows isolation only where the target's name exists.
 
-import type { ContainerSpec } from '@netreel/engine';
-import type { AnyRecord, Commit } from '@netreel/sim';
+import type { ContainerSpec, EngineEvent } from '@netreel/engine';
+import { engineEvents } from '@netreel/engine/events';
+import { type AnyRecord, type Commit, isRecordIn } from '@netreel/sim';
 import type { Judgement } from '@netreel/views';
 import type { CommandStep, Scenario, Step, StepResult } from '@netreel/world';
 
-type Named = AnyRecord & {
-  readonly id?: string;
-  readonly name?: string;
-  readonly names?: readonly string[];
-  readonly vipNames?: readonly string[];
-  readonly spec?: ContainerSpec;
-  readonly config?: { readonly aliases?: readonly string[] | null };
-};
-
-const NAMING: ReadonlySet<string> = new Set([
+const NAMING: ReadonlySet<string> = new Set<keyof typeof engineEvents>([
   'ContainerCreated',
   'ContainerRenamed',
   'EndpointConfigured',
@@ -44,16 +36,9 @@ export class NameCollector {
 
   see({ records }: Commit): void {
     for (const { body } of records) {
-      if (!NAMING.has(body.type)) continue;
-      const { id = '', name = '', names = [], vipNames = [], spec, config } = body as Named;
-      if (body.type === 'NetworkCreated') {
-        this.domains.add(name.toLowerCase());
-        continue;
-      }
-      const own = spec === undefined ? [] : [id.slice(0, 12), spec.hostname, ...namesIn(spec)];
-      for (const each of [name, ...names, ...vipNames, ...(config?.aliases ?? []), ...own]) {
-        this.names.add(each.toLowerCase());
-      }
+      if (!isRecordIn(engineEvents, body)) continue;
+      if (body.type === 'NetworkCreated') this.domains.add(body.name.toLowerCase());
+      for (const name of namesGivenBy(body)) this.names.add(name.toLowerCase());
     }
   }
 
@@ -90,4 +75,21 @@ export function judgePings(results: readonly StepResult[], names: NameCollector,
     const wasSent = /^PING /m.test(stdout) && !stderr.includes('are you root');
     return wasSent || isDisturbed ? [] : failure(`no ping was sent: ${stderr.trim().split('\n')[0]!}`);
   });
+}
+
+function namesGivenBy(event: EngineEvent): readonly string[] {
+  switch (event.type) {
+    case 'ContainerCreated': {
+      const spec = event.spec as unknown as ContainerSpec;
+      return [event.name, event.id.slice(0, 12), spec.hostname, ...namesIn(spec)];
+    }
+    case 'ContainerRenamed':
+      return [event.name];
+    case 'EndpointConfigured':
+      return (event.config as { readonly aliases?: readonly string[] | null } | null)?.aliases ?? [];
+    case 'EndpointJoined':
+      return [...event.names, ...event.vipNames];
+    default:
+      return [];
+  }
 }

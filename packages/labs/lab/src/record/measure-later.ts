@@ -2,10 +2,11 @@
 // printed then. Only a measure of the network executes the nodes.
 
 import { EXIT, UserError } from '@netreel/errors';
+import { hostInputs } from '@netreel/host/records';
 import { type Journal, type RecordedWindow, recordedWindows } from '@netreel/runtime';
 import { readLaterMeasures } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
-import { type AnyRecord, type SimTime, inCalendarOf } from '@netreel/sim';
+import { type AnyRecord, type SimTime, inCalendarOf, isRecord } from '@netreel/sim';
 import { type Figures, Measuring, withLowLevelNamed } from '@netreel/views';
 import { type Operator, isAnswer } from '@netreel/world';
 import { forkedOperator } from '../fork/fork.js';
@@ -51,7 +52,7 @@ function follows(operator: Operator, window: RecordedWindow): boolean {
   const { from, until } = window[0]!.commit;
   wakeBefore(operator, from);
   // Release 0.8.0 ordered no reads between steps, and no step's output depends on that order.
-  const orders = operator.take(until).filter(({ body }) => body.type !== 'FinalReadsDeferred');
+  const orders = operator.take(until).filter(({ body }) => !isRecord(hostInputs, body, 'FinalReadsDeferred'));
   const ordered = new Set(orders.map(({ node, at, body }) => keyOf(node, at, body)));
   for (const { commit, node } of window) {
     for (const record of commit.records) {

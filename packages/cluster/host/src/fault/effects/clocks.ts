@@ -1,6 +1,7 @@
 // Wrong clocks of a host.
 
-import { type AnyRecord, type Machine, type Ticket, writeDuration } from '@netreel/sim';
+import { type Machine, type Ticket, recordOf, writeDuration } from '@netreel/sim';
+import { hostEvents } from '../../records.js';
 import type { Declarations } from './declaration.js';
 import { percent, signed } from './spelling.js';
 
@@ -57,5 +58,5 @@ export const CLOCK_EFFECTS: Declarations<ClockEffect> = {
 const offsetText = (stepNs: number): string => `${writeDuration(Math.abs(stepNs))} ${stepNs < 0 ? 'behind' : 'ahead'}`;
 
 function stepWallClock(machine: Machine, stepNs: number): void {
-  machine.emit({ type: 'WallClockStepped', byNs: Math.abs(stepNs), back: stepNs < 0 } as AnyRecord);
+  machine.emit(recordOf(hostEvents, { type: 'WallClockStepped', byNs: Math.abs(stepNs), back: stepNs < 0 }));
 }

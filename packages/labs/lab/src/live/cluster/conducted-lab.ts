@@ -1,8 +1,15 @@
 // A live lab whose nodes are in the processes of agents, as its conductor drives it. The conductor keeps nothing that
 // does not follow from the journal and the agents, so a new one resumes the lab at any moment.
 
-import { CLIENTS_MAX, type OutsideNews } from '@netreel/host';
-import { controlCodec, historyHash } from '@netreel/protocol';
+import {
+  CLIENTS_MAX,
+  type OutsideNews,
+  hostInputs,
+  type interfaceInputs,
+  outsideInputs,
+  type programInputs,
+} from '@netreel/host';
+import { type ClientOrder, controlCodec, historyHash } from '@netreel/protocol';
 import {
   type ClientNews,
   Conductor,
@@ -10,9 +17,20 @@ import {
   type Relayed,
   type RunManifest,
   type ServiceContext,
-  recordOf,
+  recordOf as recordFromJson,
 } from '@netreel/runtime';
-import { type AnyRecord, type Commit, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
+import {
+  type AnyRecord,
+  type Commit,
+  type Json,
+  type LabSpec,
+  type RecordOf,
+  type SimTime,
+  Underlay,
+  isRecord,
+  isRecordIn,
+  recordOf,
+} from '@netreel/sim';
 import { DatedOperator, LiveOperator, type Operator, sideBySide } from '@netreel/world';
 import { decodeStored } from '../../past/stored-order.js';
 import { caveatsIn } from '../../record/histories.js';
@@ -22,8 +40,10 @@ import { ShellDesk } from '../shell-desk.js';
 import { FaultOrders } from './fault-orders.js';
 import { WindowLimit } from './window-limit.js';
 
+type Ending = RecordOf<typeof outsideInputs & typeof interfaceInputs & typeof programInputs>;
+
 /** An input that changes nothing on any kind of node. */
-const NO_INPUT = { type: 'FaultLifted', id: '' };
+const NO_INPUT = { type: 'FaultLifted', id: '' } satisfies RecordOf<typeof hostInputs>;
 /** Redis keeps a link, an id and the names of three fields with each commit. */
 const ENTRY_BYTES = 64;
 
@@ -96,9 +116,11 @@ export class ConductedLab implements LiveLab {
       this.operator.takeHeard();
       for (const { kind, at, body } of records) {
         if (kind !== 'input') continue;
-        const { connection = 0, id } = body as { readonly connection?: number; readonly id?: string };
+        const connection = isRecordIn(outsideInputs, body) ? body.connection : 0;
         if (connection <= CLIENTS_MAX) this.lastConnection = Math.max(this.lastConnection, connection);
-        const isOfFaults = body.type === 'FaultOrdered' || (body.type === 'FaultLifted' && id !== NO_INPUT.id);
+        const isOfFaults =
+          isRecord(hostInputs, body, 'FaultOrdered')
+          || (isRecord(hostInputs, body, 'FaultLifted') && body.id !== NO_INPUT.id);
         if (isOfFaults && faultOrders.add(node, body)) faults.noteOrder(at, body);
       }
     };
@@ -110,8 +132,7 @@ export class ConductedLab implements LiveLab {
       }
     }
     located.forEach(({ endings }, node) => {
-      for (const body of [...faultOrders.missingAt(node), ...(endings as unknown as AnyRecord[])])
-        this.order(node, body);
+      for (const body of [...faultOrders.missingAt(node), ...(endings as readonly Ending[])]) this.order(node, body);
     });
     this.isResumed = true;
   }
@@ -187,9 +208,10 @@ export class ConductedLab implements LiveLab {
 
   private tellOutside(node: number, list: readonly Json[]): void {
     for (const json of list) {
-      const news = recordOf<OutsideNews | typeof MORE>(json as object);
+      const news = recordFromJson<OutsideNews | typeof MORE>(json as object);
       // An answer has no room for all: the node gets a reason to give another one, which does nothing else.
-      if (news.kind === 'more') this.order(node, { type: 'OutsideRead', connection: 0, total: 0 } as AnyRecord);
+      if (news.kind === 'more')
+        this.order(node, recordOf(outsideInputs, { type: 'OutsideRead', connection: 0, total: 0 }));
       else this.onOutside(node, news);
     }
   }
@@ -210,7 +232,8 @@ export class ConductedLab implements LiveLab {
     if (!this.isResumed || life < before.life || (life === before.life && count <= before.count)) return;
     this.waits.set(node, waits);
     for (let number = Math.max(first, life === before.life ? before.count + 1 : 1); number <= count; number++) {
-      this.order(node, { type: 'ClientOrder', life, number } as AnyRecord);
+      const order: ClientOrder = { type: 'ClientOrder', life, number };
+      this.order(node, order);
     }
     this.admitted.set(node, { life, count });
   }

@@ -2,8 +2,18 @@
 // input comes unchanged at its recorded moment.
 
 import type { ApiRequest } from '@netreel/docker-api';
-import type { FaultRule } from '@netreel/host';
-import { type AnyRecord, type Commit, type HistoryRecord, type Json, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import { type FaultRule, hostEvents, hostInputs } from '@netreel/host';
+import {
+  type AnyRecord,
+  type Commit,
+  type HistoryRecord,
+  NEVER,
+  SECOND,
+  type SimTime,
+  isRecord,
+  isRecordIn,
+  recordOf,
+} from '@netreel/sim';
 import type { Operator, Order } from '@netreel/world';
 import { type Identities, Renaming, identitiesIn } from './renaming.js';
 
@@ -15,25 +25,21 @@ export interface RecordedAnswer {
   readonly identities: Identities;
 }
 
-/** The fields of the records that are read here. */
-interface Body extends AnyRecord {
-  readonly call: number;
-  readonly body?: Json;
-  readonly line?: string;
-  readonly request?: ApiRequest;
-  readonly rule?: FaultRule;
-}
-
 /** An answer that is later than this is taken for one that never comes. */
 const PATIENCE_NS = 10 * SECOND;
 
-const keyOf = (node: number, { type, call }: Body): string | undefined =>
-  type === 'ApiAnswered' || type === 'HostCommandEnded' ? `${node} ${call}` : undefined;
+const keyOf = (node: number, body: AnyRecord): string | undefined =>
+  isRecord(hostEvents, body, 'ApiAnswered') || isRecord(hostEvents, body, 'HostCommandEnded')
+    ? `${node} ${body.call}`
+    : undefined;
+
+const identitiesOf = (body: AnyRecord): Identities =>
+  identitiesIn(isRecord(hostEvents, body, 'ApiAnswered') ? body.body : null);
 
 export function answersIn({ records, until }: Commit, node: number): RecordedAnswer[] {
   return records.flatMap(({ body }) => {
-    const key = keyOf(node, body as Body);
-    return key === undefined ? [] : [{ key, knownAt: until, identities: identitiesIn((body as Body).body ?? null) }];
+    const key = keyOf(node, body);
+    return key === undefined ? [] : [{ key, knownAt: until, identities: identitiesOf(body) }];
   });
 }
 
@@ -83,16 +89,16 @@ export class AdaptingOperator implements Operator {
     for (let at = this.nextAt(); at < until; at = this.nextAt()) {
       const input = this.inputs[this.given++]!;
       this.delayNs = at - input.at;
-      orders.push({ node: input.node, at, body: this.adapted(input.body as Body) });
+      orders.push({ node: input.node, at, body: this.adapted(input.body) });
     }
     return orders;
   }
 
   observe(node: number, { body }: HistoryRecord): void {
-    const recorded = this.unanswered.get(keyOf(node, body as Body) ?? '');
+    const recorded = this.unanswered.get(keyOf(node, body) ?? '');
     if (recorded === undefined) return;
     this.unanswered.delete(recorded.key);
-    this.renaming.learn(recorded.identities, identitiesIn((body as Body).body ?? null));
+    this.renaming.learn(recorded.identities, identitiesOf(body));
   }
 
   windowEnded(until: SimTime): void {
@@ -111,13 +117,18 @@ export class AdaptingOperator implements Operator {
     return answer !== undefined && answer.knownAt <= (this.inputs[this.given]?.at ?? NEVER) ? answer : undefined;
   }
 
-  private adapted(body: Body): Body {
-    const { line, request, rule } = body;
-    return {
-      ...body,
-      ...(line !== undefined && { line: this.renaming.text(line) }),
-      ...(request !== undefined && { request: this.renaming.request(request) }),
-      ...(rule !== undefined && rule.until < NEVER && { rule: { ...rule, until: rule.until + this.delayNs } }),
-    };
+  private adapted(body: AnyRecord): AnyRecord {
+    if (!isRecordIn(hostInputs, body)) return body;
+    if (body.type === 'FaultOrdered') {
+      const rule = body.rule as unknown as FaultRule;
+      return rule.until < NEVER
+        ? recordOf(hostInputs, { ...body, rule: { ...rule, until: rule.until + this.delayNs } })
+        : body;
+    }
+    if (!('line' in body)) return body;
+    const line = this.renaming.text(body.line);
+    if (body.type !== 'ApiCalled') return recordOf(hostInputs, { ...body, line });
+    const request = this.renaming.request(body.request as unknown as ApiRequest);
+    return recordOf(hostInputs, { ...body, line, request });
   }
 }

@@ -1,6 +1,7 @@
 // Turns the records of chosen kinds into lines of text while it folds them.
 
-import type { SimTime } from '@netreel/sim';
+import { hostEvents } from '@netreel/host/records';
+import { type SimTime, isRecord } from '@netreel/sim';
 import { type LabFold, type Placed, Timeline } from '@netreel/views';
 import { SAME_FAULT_NS } from './fault-spans.js';
 import { shortened } from './overview.js';
@@ -58,10 +59,10 @@ export class LineWriter {
 
   /** Every node records each fault; one line is enough. */
   private isRepeated({ record: { at, body } }: Placed): boolean {
-    const { type, rule, id = rule?.id } = body as { type: string; rule?: { id: string }; id?: string };
-    if (type === 'FaultStruck') return false;
-    if ('leader' in body) return body.leader === '';
-    const key = `${type} ${id}`;
+    if (isRecord(hostEvents, body, 'FaultStruck')) return false;
+    if (isRecord(hostEvents, body, 'LeaderReported')) return body.leader === '';
+    const { rule, id = rule?.id } = body as { rule?: { id: string }; id?: string };
+    const key = `${body.type} ${id}`;
     if (Math.abs(at - (this.faultsSeen.get(key) ?? Infinity)) < SAME_FAULT_NS) return true;
     this.faultsSeen.set(key, at);
     return false;

@@ -1,7 +1,7 @@
 // A whole run at a glance: every change of the map, the faults, the workloads, and record counts over time.
 
-import type { FaultRule } from '@netreel/host';
-import type { SimTime } from '@netreel/sim';
+import { hostEvents, ruleOf } from '@netreel/host';
+import { type SimTime, isRecord } from '@netreel/sim';
 import { HostPicture, type LabFold, type MapItem, type Placed, type ServiceItem, ServicePicture } from '@netreel/views';
 import { DensityCounter, type DensityCounts, emptyCounts } from './density.js';
 import { type FaultSpanState, FaultSpans } from './fault-spans.js';
@@ -83,9 +83,8 @@ export class Overview {
     noteWorkload(this.state.workloads, placed);
     if (record.kind !== 'event') return;
     if (kind === 'fault') {
-      const { type, rule, id } = body as unknown as { type: string; rule: FaultRule; id: string };
-      if (type === 'FaultAdded') this.faults.add(at, rule, { node, sequence });
-      if (type === 'FaultRemoved') this.faults.remove(at, id);
+      if (isRecord(hostEvents, body, 'FaultAdded')) this.faults.add(at, ruleOf(body.rule), { node, sequence });
+      if (isRecord(hostEvents, body, 'FaultRemoved')) this.faults.remove(at, body.id);
     }
     const pictures = this.pictures.get(node);
     if (pictures === undefined) return;

@@ -1,5 +1,7 @@
 // The workloads of a history. `load` prints all its requests in one piece when it ends.
 
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { isRecordIn } from '@netreel/sim';
 import { type Placed, type WorkloadSeries, workloadSeries } from '@netreel/views';
 
 export interface RecordedWorkload extends WorkloadSeries {
@@ -14,29 +16,21 @@ export interface WorkloadsState {
   readonly calls: Map<string, string>;
 }
 
-/** The fields of the records that are read here. */
-interface Body {
-  readonly type: string;
-  readonly call?: number;
-  readonly line?: string;
-  readonly text?: string;
-  readonly stdout?: string;
-}
-
 /** A visit runs `load` with `--once`, and is no workload. */
 const LOAD = /^(?:docker exec (\S+) )?load (?!.* --once$).*--(?:json|clients)\b/;
 
 export function noteWorkload({ ended, calls }: WorkloadsState, { node, record }: Placed): void {
-  const { type, call, line = '', text, stdout = text } = record.body as Body;
-  if (call === undefined) return;
+  const { body } = record;
+  if (!('call' in body) || !(isRecordIn(hostInputs, body) || isRecordIn(hostEvents, body))) return;
+  const { type, call } = body;
   const key = `${node} ${call}`;
-  const started = LOAD.exec(line);
+  const started = LOAD.exec('line' in body ? body.line : '');
   if (started) calls.set(key, started[1] ?? '');
   const container = calls.get(key);
   if (container === undefined) return;
   if (type === 'ApiAnswered' || type === 'HostCommandEnded') calls.delete(key);
   try {
-    const series = workloadSeries('', stdout ?? '');
+    const series = workloadSeries('', type === 'HostCommandEnded' ? body.stdout : 'text' in body ? body.text : '');
     if (series) ended.push({ ...series, node, container });
   } catch {
     // A typed line can pipe the output through any other program.
