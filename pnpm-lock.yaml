@@ -473,6 +473,9 @@ importers:
       '@netreel/swarm':
         specifier: workspace:*
         version: link:../../docker/swarm
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
@@ -746,6 +749,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       fzstd:
         specifier: 0.1.1
         version: 0.1.1
@@ -1538,6 +1544,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
@@ -1562,6 +1571,12 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../../base/wire
       htmlparser2:
         specifier: 10.0.0
         version: 10.0.0

@@ -1,5 +1,7 @@
+export { counted } from './counted.js';
 export { csvFields, csvRecord, networkValue } from './docker-fields.js';
 export { goDuration } from './go-duration.js';
+export { isPlainObject, parseJson } from './json.js';
 export { isBelow } from './path.js';
 export { type Site, cannotBeRebound, isSameOrigin } from './same-origin.js';
 export { type ShellLine, joinShell, operands, sh } from './shell-line.js';

@@ -5,6 +5,7 @@ import * as address from './address.js';
 import * as aesGcm from './aes-gcm.js';
 import * as arp from './arp.js';
 import * as bytes from './bytes.js';
+import * as concat from './concat.js';
 import * as checksum from './checksum.js';
 import * as describe from './describe.js';
 import * as dns from './dns.js';
@@ -30,6 +31,7 @@ import * as vxlan from './vxlan.js';
 import * as wireguard from './wireguard.js';
 
 export const { read16, read32, read48, write16, write32, write48 } = bytes;
+export const { concatBytes } = concat;
 export const {
   BROADCAST_MAC, parseMac, formatMac, parseIpv4, formatIpv4, parseCidr, formatCidr, maskOf, networkOf, broadcastOf,
   inSubnet, overlaps, isGroupMac, macFromIpv4, isMulticastIpv4, isLoopbackIpv4,

@@ -45,7 +45,7 @@ export {
   unfinishedVariant,
   worstOf,
 } from './findings/variants.js';
-export { counted, roughly } from './judge/amounts.js';
+export { roughly } from './judge/amounts.js';
 export { assessRun } from './judge/assess.js';
 export { lacksUncachedWrites } from './judge/cached-reads.js';
 export { type Cell, failsUnaccepted, hasFailed, shownRecoveryNs } from './judge/cell-result.js';

@@ -1,6 +1,7 @@
 // The untyped tree that the phases before decoding work on.
 
 import type { Json } from '@netreel/sim';
+import { isPlainObject } from '@netreel/text';
 import { attempt, ComposeError, refuse } from './error.js';
 
 export type Mapping = { readonly [key: string]: Json };
@@ -10,8 +11,7 @@ export type KeyPath = readonly string[];
 
 export type Transform = (value: Json, path: KeyPath) => Json;
 
-export const isMapping = (value: Json | undefined): value is Mapping =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isMapping = (value: Json | undefined): value is Mapping => isPlainObject(value);
 
 export const isScalar = (value: Json): value is string | number | boolean => typeof value !== 'object';
 

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { type Fields, isFields } from './read/document.js';
+import { isPlainObject } from '@netreel/text';
+import type { Fields } from './read/document.js';
 import { SourceError } from './resolve/resolution.js';
 
 /** Where engines, logins and mirrors are looked for. */
@@ -25,7 +26,7 @@ export const configFolder = ({ environment, home }: UserMachine): string =>
 export const runtimeFolder = ({ environment, root }: UserMachine): string =>
   environment['XDG_RUNTIME_DIR'] || join(root, `run/user/${process.getuid?.()}`);
 
-export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
+export const fieldsOf = (value: unknown): Fields => (isPlainObject(value) ? value : {});
 
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 

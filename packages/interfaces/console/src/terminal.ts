@@ -2,6 +2,7 @@
 
 import { DockerClient } from '@netreel/docker-socket';
 import { type LabState, ShellClient, engineOf, shellTransport } from '@netreel/lab';
+import { parseJson } from '@netreel/text';
 import type { WebSocket } from 'ws';
 
 /** Messages of the page: what was typed, or the size of its window. */
@@ -12,11 +13,7 @@ interface TerminalMessage {
 
 /** What is no message asks for nothing. */
 function messageIn(text: string): TerminalMessage {
-  try {
-    return Object(JSON.parse(text)) as TerminalMessage;
-  } catch {
-    return {};
-  }
+  return Object(parseJson(text)) as TerminalMessage;
 }
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash; exec sh'];

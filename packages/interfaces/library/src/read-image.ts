@@ -15,6 +15,7 @@ import { type Program as RealProgram, executableText } from '@netreel/process';
 import { EXIT, UserError } from '@netreel/errors';
 import { didYouMean } from '@netreel/scenario';
 import type { ImageDescription } from '@netreel/sim';
+import { isPlainObject } from '@netreel/text';
 import { nanosecondsOf } from './duration.js';
 import type { CommandWords, Image } from './image.js';
 import { ownProgram } from './own-program.js';
@@ -30,8 +31,6 @@ export interface ReadImage {
 type Form = (value: unknown) => string | undefined;
 
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isTable = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const text: Form = (value) => (isText(value) ? undefined : 'expected a string');
 const words: Form = (value) =>
   isText(value) || (Array.isArray(value) && value.every(isText)) ? undefined : 'expected a string or a list of strings';
@@ -40,7 +39,7 @@ const paths: Form = (value) =>
     ? undefined
     : 'expected a list of absolute paths';
 const texts: Form = (value) =>
-  isTable(value) && Object.values(value).every(isText) ? undefined : "expected strings by name, { name: 'text' }";
+  isPlainObject(value) && Object.values(value).every(isText) ? undefined : "expected strings by name, { name: 'text' }";
 
 const FORMS: { readonly [key in keyof Image]-?: Form } = {
   from: text,
@@ -54,7 +53,7 @@ const FORMS: { readonly [key in keyof Image]-?: Form } = {
   stopSignal: (value) =>
     isText(value) && /^SIG[A-Z0-9+-]+$/.test(value) ? undefined : 'expected the name of a signal, such as SIGQUIT',
   programs: (value) =>
-    isTable(value) ? undefined : 'expected programs by name, { name: function* (sys, argv) { … } }',
+    isPlainObject(value) ? undefined : 'expected programs by name, { name: function* (sys, argv) { … } }',
   files: (value) =>
     texts(value)
     ?? (Object.keys(value as object).every((path) => path.startsWith('/')) ? undefined : 'expected absolute paths'),
@@ -63,7 +62,9 @@ const FORMS: { readonly [key in keyof Image]-?: Form } = {
       ? undefined
       : "expected a list of ports, such as [80, '53/udp']",
   healthcheck: (value) =>
-    isTable(value) ? words((value as { test?: unknown }).test)?.replace(/^/, 'test: ') : "expected { test: 'command' }",
+    isPlainObject(value)
+      ? words((value as { test?: unknown }).test)?.replace(/^/, 'test: ')
+      : "expected { test: 'command' }",
 };
 const HEALTH_KEYS = ['test', 'interval', 'timeout', 'startPeriod', 'retries'];
 
@@ -75,7 +76,8 @@ export function readImage(name: string, given: Image | Program): ReadImage {
   const flaw = referenceFlaw(name);
   if (flaw !== undefined) throw wrong(name, flaw);
   const image = typeof given === 'function' ? { programs: { [lastPart(name)]: given } } : given;
-  if (!isTable(image)) throw wrong(name, 'expected { command: … }, or a program, function* (sys, argv) { … }');
+  if (!isPlainObject(image as unknown))
+    throw wrong(name, 'expected { command: … }, or a program, function* (sys, argv) { … }');
   for (const [key, value] of Object.entries(image)) {
     if (!Object.hasOwn(FORMS, key)) {
       throw wrong(`${name}.${key}`, `an image has no such key${didYouMean(key, Object.keys(FORMS))}`);

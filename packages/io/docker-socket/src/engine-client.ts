@@ -2,6 +2,7 @@
 
 import { Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
+import { parseJson } from '@netreel/text';
 import { type Dialer, type TlsChoice, dialerOf } from './dial.js';
 import { UPGRADE_HEADERS, onAnswer, openRequest } from './request.js';
 
@@ -157,9 +158,5 @@ async function textOf(chunks: Chunks): Promise<string> {
 }
 
 function messageIn(text: string): string | undefined {
-  try {
-    return (JSON.parse(text) as { message?: string }).message;
-  } catch {
-    return undefined;
-  }
+  return (parseJson(text) as { message?: string } | null | undefined)?.message;
 }

@@ -10,7 +10,7 @@ export { comparable } from './filter/fields.js';
 export { ipsetElement, ipsetHas, ipsetParts } from './filter/ipset.js';
 export { TEXT_OPTION } from './filter/match-options.js';
 export { formatNft } from './filter/nft/format.js';
-export { type NftObject, isObject, tagOf } from './filter/nft/json.js';
+export { type NftObject, tagOf } from './filter/nft/json.js';
 export { compileNftTable } from './filter/nft/table.js';
 export { PASSIVE_TARGETS, TARGETS } from './filter/targets.js';
 export { parseRule, ruleWords } from './filter/rule.js';

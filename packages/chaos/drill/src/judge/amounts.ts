@@ -7,6 +7,3 @@ export function roughly(ns: number): string {
   if (ns > 0 && ns < 95 * MILLISECOND) return `${Math.ceil(ns / MILLISECOND)}ms`;
   return `${Number((ns / SECOND).toFixed(ns < 10 * SECOND ? 1 : 0))}s`;
 }
-
-/** `1 error`, `2 errors`. */
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,6 +1,7 @@
 // Where writes were lost that leave no trail, such as the numbers of a checked workload. The evidence is what the
 // restarted services do for a write in the run without a fault.
 
+import { counted } from '@netreel/text';
 import { arePeers, calledBy } from '../facts/conversations.js';
 import { type CellFacts, isLostWrite } from '../facts/facts.js';
 import { containersOfMembers } from '../facts/groups.js';
@@ -9,7 +10,6 @@ import { workersOf } from '../facts/trails.js';
 import { isScratch } from '../observe/folder-kinds.js';
 import { requestsOf } from '../observe/requests.js';
 import type { ObservedWorkload } from '../observe/watch.js';
-import { counted } from './amounts.js';
 import { restartOf, withManualRestart } from './breaks.js';
 import type { JudgedRun } from './cell.js';
 import { ofKind } from './symptom.js';

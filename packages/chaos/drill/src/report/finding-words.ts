@@ -2,11 +2,10 @@
 
 import { relative } from 'node:path';
 import { netreelLine } from '@netreel/lab';
-import { shellWord } from '@netreel/text';
+import { counted, shellWord } from '@netreel/text';
 import type { Cause } from '../findings/causes.js';
 import type { Finding, FixScript, RemedyTrial } from '../findings/findings.js';
 import { isBelowImpact } from '../findings/impact.js';
-import { counted } from '../judge/amounts.js';
 import type { Cell } from '../judge/cell-result.js';
 import { killedNote } from '../judge/notes.js';
 import type { DrillReport } from './report.js';

@@ -2,10 +2,11 @@
 
 import { netreelLine, runWords } from '@netreel/lab';
 import { DRILL_PROPERTIES } from '@netreel/scenario';
+import { counted } from '@netreel/text';
 import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../facts/subject.js';
-import { counted, roughly } from '../judge/amounts.js';
+import { roughly } from '../judge/amounts.js';
 import {
   type Cell,
   hasFailed,

@@ -1,8 +1,8 @@
 import { MINUTE } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { pairsOf } from '../facts/conversations.js';
 import { failedCountOf } from '../facts/requests.js';
 import { serviceIn } from '../facts/tasks.js';
-import { counted } from '../judge/amounts.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 import { errorLinesOf } from './evidence/evidence.js';

@@ -1,6 +1,6 @@
+import { counted } from '@netreel/text';
 import { type BackupLog, backupLogOf } from '../facts/backup-log.js';
 import { calledBy, hasClients } from '../facts/conversations.js';
-import { counted } from '../judge/amounts.js';
 import type { JudgedRun } from '../judge/cell.js';
 import { exitWords, lostUploadsOf, placesOf } from '../judge/restore.js';
 import type { Match, Rule } from '../judge/rule.js';

@@ -1,7 +1,7 @@
+import { counted } from '@netreel/text';
 import { failedCountOf } from '../facts/requests.js';
 import { dataOf } from '../facts/storage.js';
 import { hostsOfTasks } from '../facts/tasks.js';
-import { counted } from '../judge/amounts.js';
 import { CAUTIONS } from '../judge/migration.js';
 import type { Rule } from '../judge/rule.js';
 import { constraintLines } from './evidence/evidence.js';

@@ -2,7 +2,7 @@
 
 import { READ_LINGER_NS, type Reach, type ReachLog, WRITE_LINGER_NS } from '@netreel/drill';
 import { bytesOf } from '@netreel/engine';
-import { shellWord } from '@netreel/text';
+import { parseJson, shellWord } from '@netreel/text';
 import type { CookieJar, ExchangePlan, ExchangeRecord } from '@netreel/load';
 import { parseAddress } from '@netreel/programs';
 import type { HarBody, HarResponse } from '@netreel/scenario';
@@ -11,7 +11,6 @@ import type { StepResult } from '@netreel/world';
 import type { Clients } from '../project/requests.js';
 import type { LabScript, TrialLab } from '../script/trial-lab.js';
 import { type Exchange, isWrite } from './exchange.js';
-import { parseJson } from './offers.js';
 import { type Site, viaOf } from './sites.js';
 
 /** An exchange that took place in the lab. Without a response, it has the status 0. */

@@ -3,6 +3,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { pageFields } from '@netreel/load';
 import { headerOf } from '@netreel/scenario';
+import { parseJson } from '@netreel/text';
 import { DRAFT_PAGES } from './conventions.js';
 import { type Exchange, isWrite, textOf } from './exchange.js';
 import { isIdName, isOpaque, isToken, pairsOf } from './values.js';
@@ -61,14 +62,6 @@ function jsonOffers(text: string, wanted: ReadonlySet<string>): Offer[] {
   };
   walk(parseJson(text));
   return offers;
-}
-
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** The first field of each name; and each token, where the forms have different ones under one name. */

@@ -4,10 +4,10 @@
 import { CookieJar, addressesOfItem, decoyOf, itemWith } from '@netreel/load';
 import { parseAddress } from '@netreel/programs';
 import { headerOf } from '@netreel/scenario';
+import { parseJson } from '@netreel/text';
 import type { LabScript } from '../script/trial-lab.js';
 import { type Exchange, isWrite, sentTextOf, textOf } from './exchange.js';
 import type { LabClient, Outgoing, Visited } from './lab-client.js';
-import { parseJson } from './offers.js';
 import { hasPassword } from './password-fields.js';
 import { isFile, shows } from './status.js';
 import { DROPPED_HEADERS } from './template.js';

@@ -2,8 +2,8 @@
 
 import { contentOf, countText } from '@netreel/load';
 import { headerOf } from '@netreel/scenario';
+import { parseJson } from '@netreel/text';
 import { type Exchange, textOf } from './exchange.js';
-import { parseJson } from './offers.js';
 import { slotsOf } from './template.js';
 import { isPassword, isToken } from './values.js';
 

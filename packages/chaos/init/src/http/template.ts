@@ -3,6 +3,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { formEncoded } from '@netreel/load';
 import { type HarRequest, type WrittenFile, headerOf, mediaTypeOf } from '@netreel/scenario';
+import { parseJson } from '@netreel/text';
 import type { RecordedRequest } from './exchange.js';
 import { type SentPart, isMessage, partsOf } from './uploads.js';
 import { type Slot, isPassword } from './values.js';
@@ -157,11 +158,7 @@ function base64Text(bytes: Buffer, replace: Replace): string {
 }
 
 function isJson(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object';
-  } catch {
-    return false;
-  }
+  return typeof parseJson(text) === 'object';
 }
 
 /** The text is not parsed and written again, which would round large numbers. */

@@ -1,6 +1,6 @@
 // What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
 
-import { type Fidelity, type ServiceCoverage, counted } from '@netreel/drill';
+import type { Fidelity, ServiceCoverage } from '@netreel/drill';
 import {
   type ResolvedService,
   SCENARIO_FILE,
@@ -9,6 +9,7 @@ import {
   missingOf,
   simulatedFidelity,
 } from '@netreel/project';
+import { counted } from '@netreel/text';
 import { summariseCaveats } from '@netreel/views';
 import { frontPathOf, servedBy, speaksHttp, urlOf } from '../project/requests.js';
 import { closedEndpointsOf, portInUse } from '../start/closed-ports.js';

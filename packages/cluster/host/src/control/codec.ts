@@ -3,10 +3,11 @@
 
 import { bytesOf, textOf } from '@netreel/process';
 import { type LabSpec, hexId } from '@netreel/sim';
-import { read32, write32 } from '@netreel/wire';
+import { parseJson } from '@netreel/text';
+import { concatBytes, read32, write32 } from '@netreel/wire';
 import { GOSSIP_PORT, channelOf } from './channel.js';
 import { type AddressedMessage, checkedMessage } from './message.js';
-import { concatenated, messageJson } from './message-json.js';
+import { messageJson } from './message-json.js';
 import { keepSent, takeSent } from './sent-messages.js';
 
 const HEADER_BYTES = 8;
@@ -38,7 +39,7 @@ export class MessageCodec {
     const sent = takeSent(this.key, bytes);
     if (sent !== undefined) return checkedMessage([sent.from, sent.to, sent.body], this.lab.nodes, port);
     if (scramble(bytes, this.key, false) !== read32(bytes, 4)) return undefined;
-    return checkedMessage(parsed(textOf(bytes.subarray(HEADER_BYTES))), this.lab.nodes, port);
+    return checkedMessage(parseJson(textOf(bytes.subarray(HEADER_BYTES))), this.lab.nodes, port);
   }
 
   private sealed(bytes: Uint8Array): Uint8Array {
@@ -81,16 +82,8 @@ export class MessageDecoder {
   }
 
   private joined(): Uint8Array {
-    if (this.pieces.length > 1) this.pieces = [concatenated(this.pieces)];
+    if (this.pieces.length > 1) this.pieces = [concatBytes(this.pieces)];
     return this.pieces[0]!;
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }
 

@@ -4,6 +4,7 @@ import type { TableEntry } from '@netreel/networkdb';
 import { gossipMessages } from '@netreel/networkdb/records';
 import { bytesOf } from '@netreel/process';
 import { type AnyRecord, type RecordNamed, isRecord } from '@netreel/sim';
+import { concatBytes } from '@netreel/wire';
 import type { AddressedMessage } from './message.js';
 
 type WithEntries = Pick<RecordNamed<typeof gossipMessages, 'TableEntriesSent'>, 'entries'>;
@@ -26,7 +27,7 @@ export function messageJson(prefix: string, { from, to, body }: AddressedMessage
     entries.forEach((entry, at) => pieces.push(at === 0 ? bytesOfEntry(entry).subarray(1) : bytesOfEntry(entry)));
   }
   pieces.push(bytesOf(frame.at(-1)!));
-  return concatenated(pieces);
+  return concatBytes(pieces);
 }
 
 /** Empties each list of table entries in a copy of `body`, and adds that list to `lists`. */
@@ -46,14 +47,4 @@ function bytesOfEntry(entry: TableEntry): Uint8Array {
   let bytes = entryBytes.get(entry);
   if (bytes === undefined) entryBytes.set(entry, (bytes = bytesOf(`,${JSON.stringify(entry)}`)));
   return bytes;
-}
-
-export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
-  }
-  return whole;
 }

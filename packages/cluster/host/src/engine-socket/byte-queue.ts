@@ -1,5 +1,7 @@
 // Bytes that came in pieces, taken off again as lines and blocks.
 
+import { concatBytes } from '@netreel/wire';
+
 export class ByteQueue {
   private pieces: Uint8Array[] = [];
   private size = 0;
@@ -43,12 +45,7 @@ export class ByteQueue {
 
   private joined(): Uint8Array {
     if (this.pieces.length === 1) return this.pieces[0]!;
-    const whole = new Uint8Array(this.size);
-    let at = 0;
-    for (const piece of this.pieces) {
-      whole.set(piece, at);
-      at += piece.length;
-    }
+    const whole = concatBytes(this.pieces);
     this.pieces = [whole];
     return whole;
   }

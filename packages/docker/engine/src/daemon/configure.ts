@@ -1,6 +1,7 @@
 // A daemon that starts reads /etc/docker/daemon.json, and makes the default bridge anew if its settings differ.
 
 import { type DaemonSettings, type Json, reportCaveat } from '@netreel/sim';
+import { parseJson } from '@netreel/text';
 import type { EngineCore } from '../core.js';
 import { hostSpace } from '../file/spaces.js';
 import { defaultBridge } from '../network/create.js';
@@ -52,11 +53,7 @@ function settingsIn(core: EngineCore, text: string, initial: DaemonSettings): Da
 
 /** The messages of `JSON.parse` differ between versions of Node.js, so none may enter a history. */
 function objectIn(text: string): Record<string, unknown> | undefined {
-  try {
-    return text.startsWith('{') ? (JSON.parse(text) as Record<string, unknown>) : undefined;
-  } catch {
-    return undefined;
-  }
+  return text.startsWith('{') ? (parseJson(text) as Record<string, unknown> | undefined) : undefined;
 }
 
 /** As in Docker, containers that live restore has kept on the bridge keep it as it is. */

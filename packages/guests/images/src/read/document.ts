@@ -1,5 +1,6 @@
 // The JSON documents of the image specification, checked as far as Netreel uses them.
 
+import { isPlainObject } from '@netreel/text';
 import { SourceError } from '../resolve/resolution.js';
 import { imagePlatform } from '../settings.js';
 import { DIGEST, type ImageStore, digestOf } from '../store/store.js';
@@ -8,8 +9,6 @@ import { LIMITS, invalidImage } from './limits.js';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isTexts = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((each) => typeof each === 'string');
 const isText = (value: unknown): boolean => typeof value === 'string';
@@ -48,11 +47,11 @@ const SETTINGS: Readonly<Record<string, (value: unknown) => boolean>> = {
   Entrypoint: isTexts,
   Shell: isTexts,
   OnBuild: isTexts,
-  ExposedPorts: isFields,
-  Volumes: isFields,
-  Labels: (value) => isFields(value) && isTexts(Object.values(value)),
+  ExposedPorts: isPlainObject,
+  Volumes: isPlainObject,
+  Labels: (value) => isPlainObject(value) && isTexts(Object.values(value)),
   Healthcheck: (value) =>
-    isFields(value)
+    isPlainObject(value)
     && isTexts(value['Test'] ?? [])
     && ['Interval', 'Timeout', 'StartPeriod', 'StartInterval', 'Retries'].every(
       (key) => Number.isInteger(value[key] ?? 0) && Number(value[key] ?? 0) >= 0,
@@ -61,7 +60,7 @@ const SETTINGS: Readonly<Record<string, (value: unknown) => boolean>> = {
 
 /** Checks an image's configuration, and returns the digests of its layers. */
 export function layersIn(configuration: unknown): readonly string[] {
-  if (!isFields(configuration) || !isFields(configuration['rootfs'])) {
+  if (!isPlainObject(configuration) || !isPlainObject(configuration['rootfs'])) {
     throw invalidImage('its configuration is not that of a container image');
   }
   const { rootfs } = configuration;
@@ -89,9 +88,9 @@ export function foreignPlatform(store: ImageStore, id: string): string | undefin
 
 function mistypedMember({ config, created, history }: Fields): string | undefined {
   const settings = config ?? {};
-  if (!isFields(settings)) return 'config';
+  if (!isPlainObject(settings)) return 'config';
   if (!isText(created ?? '')) return 'created';
-  if (Array.isArray(history) && !history.every(isFields)) return 'history';
+  if (Array.isArray(history) && !history.every(isPlainObject)) return 'history';
   return Object.keys(SETTINGS).find((key) => (settings[key] ?? null) !== null && !SETTINGS[key]!(settings[key]));
 }
 

@@ -1,9 +1,10 @@
 // Follows indexes and manifests, of OCI and of Docker's schema 2, to the image for the lab's platform.
 
+import { isPlainObject } from '@netreel/text';
 import { imagePlatform } from '../settings.js';
 import { DIGEST } from '../store/store.js';
 import type { Chunks } from './compression.js';
-import { type Fields, documentBytes, isFields, parsed, wrongPlatform } from './document.js';
+import { type Fields, documentBytes, parsed, wrongPlatform } from './document.js';
 import type { ImageParts } from './image.js';
 import { LIMITS, invalidImage } from './limits.js';
 
@@ -23,7 +24,7 @@ const BASELINE = /^(?:v1|v8)?$/;
 /** The image of a manifest or an index. */
 export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> {
   let document = root;
-  for (let count = 0; isFields(document) && 'manifests' in document; count++) {
+  for (let count = 0; isPlainObject(document) && 'manifests' in document; count++) {
     if (count === LIMITS.manifests) throw invalidImage(`it has more than ${LIMITS.manifests} nested indexes`);
     const listed = descriptorsOf(document['manifests']);
     const present = listed.filter((entry) => blobs.has?.(entry.digest) ?? true);
@@ -31,7 +32,7 @@ export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> 
     const what = `the manifest ${digest}`;
     document = parsed(await documentBytes(await blobs.manifest(digest), what, digest), what);
   }
-  if (!isFields(document) || document['schemaVersion'] !== 2) {
+  if (!isPlainObject(document) || document['schemaVersion'] !== 2) {
     throw invalidImage('its manifest is not of schema version 2');
   }
   const [{ digest }] = descriptorsOf([document['config']]) as [Descriptor];
@@ -45,7 +46,7 @@ export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> 
 }
 
 export function descriptorsOf(list: unknown): readonly Descriptor[] {
-  if (Array.isArray(list) && list.every((each) => isFields(each) && DIGEST.test(String(each['digest'])))) {
+  if (Array.isArray(list) && list.every((each) => isPlainObject(each) && DIGEST.test(String(each['digest'])))) {
     return list as Descriptor[];
   }
   throw invalidImage('a manifest or an index has an entry without a SHA-256 digest');
@@ -53,14 +54,14 @@ export function descriptorsOf(list: unknown): readonly Descriptor[] {
 
 /** Such as `linux/arm64`; undefined if the descriptor does not say. Attestations have `unknown/unknown`. */
 export function platformOf({ platform }: Descriptor): string | undefined {
-  return isFields(platform) ? `${String(platform['os'])}/${String(platform['architecture'])}` : undefined;
+  return isPlainObject(platform) ? `${String(platform['os'])}/${String(platform['architecture'])}` : undefined;
 }
 
 /** The baseline variant is preferred to one such as `v3`, which needs a newer processor. */
 export function forPlatform(entries: readonly Descriptor[]): Descriptor {
   const fitting = entries.filter((entry) => (platformOf(entry) ?? imagePlatform()) === imagePlatform());
   const chosen =
-    fitting.find(({ platform }) => isFields(platform) && BASELINE.test(String(platform['variant'] ?? '')))
+    fitting.find(({ platform }) => isPlainObject(platform) && BASELINE.test(String(platform['variant'] ?? '')))
     ?? fitting[0];
   if (chosen !== undefined) return chosen;
   throw wrongPlatform(

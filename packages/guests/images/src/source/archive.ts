@@ -3,8 +3,9 @@
 import { statSync } from 'node:fs';
 import { type StoredImage, fullReference, referenceFlaw } from '@netreel/engine';
 import { mustBeReadable } from '@netreel/errors';
+import { isPlainObject } from '@netreel/text';
 import type { Chunks } from '../read/compression.js';
-import { documentBytes, isFields, isTexts, parsed } from '../read/document.js';
+import { documentBytes, isTexts, parsed } from '../read/document.js';
 import { type ImageParts, type OnProgress, storeImage } from '../read/image.js';
 import { LIMITS, about, invalidImage } from '../read/limits.js';
 import { type Descriptor, descriptorsOf, imageOf, platformOf } from '../read/manifest.js';
@@ -70,12 +71,14 @@ async function loadMembers(
 async function imagesIn(members: Members): Promise<readonly SavedImage[]> {
   const list = members('manifest.json') === undefined ? undefined : await documentAt(members, 'manifest.json');
   const index = members('index.json') === undefined ? undefined : await documentAt(members, 'index.json');
-  const entries = isFields(index) ? descriptorsOf(index['manifests'] ?? []).filter((each) => !isReferrer(each)) : [];
+  const entries = isPlainObject(index)
+    ? descriptorsOf(index['manifests'] ?? []).filter((each) => !isReferrer(each))
+    : [];
   const hasPlatforms = entries.some(({ mediaType }) => /index|list/.test(String(mediaType)));
   if (Array.isArray(list) && !hasPlatforms) return list.map((entry) => listedImage(members, entry));
   if (index !== undefined) return indexedImages(members, entries);
   // Podman's format docker-dir has one manifest, and its blobs beside it.
-  if (isFields(list)) return [{ names: [], parts: () => imageOf(blobsIn(members, ''), list) }];
+  if (isPlainObject(list)) return [{ names: [], parts: () => imageOf(blobsIn(members, ''), list) }];
   throw invalidImage(
     'it has neither manifest.json nor index.json. Expected what `docker save` writes, '
       + 'or an OCI layout; what `docker export` writes is not an image',
@@ -84,10 +87,14 @@ async function imagesIn(members: Members): Promise<readonly SavedImage[]> {
 
 /** A signature or an attestation, which containerd lists beside the image that it is about. */
 const isReferrer = ({ annotations }: Descriptor): boolean =>
-  isFields(annotations) && 'io.containerd.manifest.subject' in annotations;
+  isPlainObject(annotations) && 'io.containerd.manifest.subject' in annotations;
 
 function listedImage(members: Members, entry: unknown): SavedImage {
-  const { Config: config, Layers: layers, RepoTags: tags } = isFields(entry) ? entry : ({} as Record<string, unknown>);
+  const {
+    Config: config,
+    Layers: layers,
+    RepoTags: tags,
+  } = isPlainObject(entry) ? entry : ({} as Record<string, unknown>);
   const [paths, names] = [layers ?? [], tags ?? []];
   if (typeof config !== 'string' || !isTexts(paths) || !isTexts(names)) {
     throw invalidImage('an entry of manifest.json lacks Config, Layers or RepoTags');
@@ -118,7 +125,7 @@ function indexedImages(members: Members, entries: readonly Descriptor[]): readon
 
 /** The annotation of the specification often holds only a tag, which names no image. */
 function nameOf({ annotations }: Descriptor): string | undefined {
-  if (!isFields(annotations)) return undefined;
+  if (!isPlainObject(annotations)) return undefined;
   const name = annotations['io.containerd.image.name'] ?? annotations['org.opencontainers.image.ref.name'];
   return typeof name === 'string' && /[:/]/.test(name) && referenceFlaw(name) === undefined
     ? fullReference(name)

@@ -2,6 +2,7 @@
 // kernel.
 
 import type { StreamSocket } from '@netreel/kernel';
+import { concatBytes } from '@netreel/wire';
 import type { AsyncContext } from '../process/async-context.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
@@ -151,7 +152,7 @@ export abstract class StreamHandle extends Handle {
   }
 
   #write(request: StreamRequest, pieces: readonly Uint8Array[]): number {
-    const bytes = pieces.length === 1 ? pieces[0]! : joined(pieces);
+    const bytes = pieces.length === 1 ? pieces[0]! : concatBytes(pieces);
     this.bytesWritten += bytes.length;
     this.#node.budget.called();
     const sent = this.#writes.length === 0 ? this.#send(bytes) : 0;
@@ -287,15 +288,4 @@ export abstract class StreamHandle extends Handle {
     }
     super.close(callback);
   }
-}
-
-/** Pieces of another realm are none to `Buffer.concat`. */
-function joined(pieces: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
-  }
-  return whole;
 }

@@ -2,6 +2,7 @@
 
 import type { ProbePlan } from '@netreel/clone';
 import { EXIT, UserError } from '@netreel/errors';
+import { counted } from '@netreel/text';
 import type { AskOptions } from './asked-lab.js';
 import type { CommandContext } from './context.js';
 import { type Terminal, ask, hasTerminal } from './question.js';
@@ -26,9 +27,8 @@ export async function offerProbe(
   { handshakes, requests }: ProbePlan,
   terminal: Terminal = process,
 ): Promise<boolean> {
-  const counted = (count: number, noun: string): string[] =>
-    count === 0 ? [] : [`${count} ${noun}${count === 1 ? '' : 's'}`];
-  const sent = [...counted(handshakes, 'TCP handshake'), ...counted(requests, 'GET request')].join(' and ');
+  const countedIfAny = (count: number, noun: string): string[] => (count === 0 ? [] : [counted(count, noun)]);
+  const sent = [...countedIfAny(handshakes, 'TCP handshake'), ...countedIfAny(requests, 'GET request')].join(' and ');
   if (sent === '') return false;
   if (!hasTerminal(terminal)) {
     out(`To try it on the server, add --probe, which sends ${sent}.\n`);

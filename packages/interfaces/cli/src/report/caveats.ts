@@ -1,6 +1,7 @@
 // What a verdict does not cover, as lines of a report, and as the check that --strict adds.
 
 import type { Outcome } from '@netreel/lab';
+import { counted } from '@netreel/text';
 import { type CaveatGroup, describeCaveat, summariseCaveats, withLowLevelNamed } from '@netreel/views';
 import { escaped } from './markup.js';
 import { visible } from './visible.js';
@@ -41,7 +42,7 @@ const list = (lines: readonly string[]): string =>
 export function judgedStrictly(outcome: Outcome): Outcome {
   const count = outcome.caveats?.length ?? 0;
   const details = [
-    ...(count === 0 ? [] : [`the run has ${count} caveat${count === 1 ? '' : 's'}`]),
+    ...(count === 0 ? [] : [`the run has ${counted(count, 'caveat')}`]),
     ...(outcome.measures ?? []).flatMap(({ name, missing }) => (missing ? `the measure ${name} is missing` : [])),
   ];
   const check = { name: STRICT, held: details.length === 0, detail: details.join('; ') };

@@ -1,5 +1,6 @@
 // The tables of measures in a page.
 
+import { counted } from '@netreel/text';
 import { type Measurement, writeQuantity } from '@netreel/views';
 import { escaped } from './markup.js';
 import { leftOutRemark } from './measure-notes.js';
@@ -25,8 +26,6 @@ export function htmlTable(heads: readonly string[], rows: readonly (readonly str
 /** A cell's text, with remarks below it. */
 export const cell = (text: string, ...remarks: readonly (string | false | undefined)[]): string =>
   escaped(text) + remarks.map((remark) => (remark ? `<small>${escaped(remark)}</small>` : '')).join('');
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export function measurementCell(measurement: Measurement | undefined): string {
   const { value, series, unit = '', missing } = measurement ?? {};

@@ -3,8 +3,9 @@
 import { describeFault } from '@netreel/host';
 import { type Outcome, endOfFault } from '@netreel/lab';
 import { SECOND } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { type Sample, type WorkloadSeries, writeQuantity } from '@netreel/views';
-import { cell, counted, htmlTable, measurementCell } from './html-table.js';
+import { cell, htmlTable, measurementCell } from './html-table.js';
 import { escaped } from './markup.js';
 import { labelOfMeasure } from './measure-notes.js';
 import { figures } from './plot/figures.js';

@@ -1,7 +1,8 @@
 // The ways between the hosts that talked, in the terminal and in a page.
 
+import { counted } from '@netreel/text';
 import { type Way, writeQuantity } from '@netreel/views';
-import { cell, counted, htmlTable } from './html-table.js';
+import { cell, htmlTable } from './html-table.js';
 
 const LINES_MAX = 4;
 

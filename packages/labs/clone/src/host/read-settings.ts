@@ -2,6 +2,7 @@
 
 import { SettingProblem, readDaemonSettings, refusedSetting } from '@netreel/engine';
 import type { EngineProfile } from '@netreel/sim';
+import { parseJson } from '@netreel/text';
 import type { BlindSpot, Machine } from './machine.js';
 import { withPlainStrings } from './read-firewall.js';
 import type { HostState } from './state.js';
@@ -51,7 +52,7 @@ export function readDaemon(state: HostState, profile: EngineProfile): Machine['d
     const [, flag, text = 'true'] = /^--([\w-]+)(?:[ =](\S+))?$/.exec(line) ?? [];
     const [, key, json = ''] = /^"([\w-]+)":(.+)$/.exec(line) ?? [];
     const list = LIST_FLAGS.get(flag ?? '');
-    if (key !== undefined) given.set(key, parsed(json));
+    if (key !== undefined) given.set(key, parseJson(json));
     else if (list !== undefined) given.set(list, [given.get(list) ?? [], text.split(',')].flat());
     else if (flag !== undefined) given.set(flag, /^(true|false)$/.test(text) ? text === 'true' : text);
   }
@@ -63,14 +64,6 @@ export function readDaemon(state: HostState, profile: EngineProfile): Machine['d
   return Object.fromEntries(
     [...given].filter(([key, value]) => Object.keys(readDaemonSettings({ [key]: value })).length),
   );
-}
-
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }
 
 export function readFiles(state: HostState): Machine['files'] {

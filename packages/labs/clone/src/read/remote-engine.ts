@@ -4,6 +4,7 @@ import type { ConnectionOptions as TlsOptions } from 'node:tls';
 import { EngineClient, EngineFailure, EngineRefusal, type EngineRequest } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { assert } from '@netreel/sim';
+import { parseJson } from '@netreel/text';
 import type { EngineApi } from './api.js';
 import { PODMAN_NETWORKS } from './podman.js';
 
@@ -176,7 +177,7 @@ async function readEvents(chunks: AsyncIterable<Buffer>, onEvent: (event: ApiEve
     for await (const chunk of chunks) {
       const lines = `${rest}${decoder.decode(chunk, { stream: true })}`.split('\n');
       rest = lines.pop()!;
-      for (const event of lines.map(parsed)) if (event) onEvent(event as ApiEvent);
+      for (const event of lines.map(parseJson)) if (event) onEvent(event as ApiEvent);
       if (rest.length > EVENT_CHARACTERS_MAX) return;
     }
   } catch (error) {
@@ -190,14 +191,6 @@ const CAUSES: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused; is the Docker daemon running?',
   ECONNRESET: 'the connection was closed; an engine that uses TLS needs --tls with a certificate it trusts',
 };
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 export async function withEngines<T>(
   targets: readonly EngineTarget[],

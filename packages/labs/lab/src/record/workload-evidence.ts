@@ -6,13 +6,13 @@ import {
   type Evidence,
   type Span,
   type WorkloadVerdict,
-  counted,
   finalAnswersOf,
   overlaps,
   silentTargetsOf,
 } from '@netreel/checkers';
 import { describeFault, hasTrait } from '@netreel/host';
 import { NEVER, SECOND, formatTime, writeDuration } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import type { CaveatGroup } from '@netreel/views';
 import type { FaultStep, StepResult } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';

@@ -1,5 +1,6 @@
 // What an answer says, without what changes from one answer to the next: numbers, ids and times.
 
+import { parseJson } from '@netreel/text';
 import { Parser } from 'htmlparser2';
 import type { Fetched } from '../http/fetch.js';
 
@@ -66,11 +67,7 @@ export function contentOf(text: string): Content {
 }
 
 function jsonOf(text: string): object | undefined {
-  try {
-    return /^\s*[[{]/.test(text) ? (JSON.parse(text) as object) : undefined;
-  } catch {
-    return undefined;
-  }
+  return /^\s*[[{]/.test(text) ? (parseJson(text) as object | undefined) : undefined;
 }
 
 /** A trait is a word of a page, or `PLACE=VALUE`. `PLACE=` says that the place is not empty. */

@@ -2,6 +2,7 @@
 
 import { bytesOf, textOf } from '@netreel/process';
 import { fromBase64, sha1 } from '@netreel/programs';
+import { concatBytes } from '@netreel/wire';
 import { MESSAGE_LENGTH_MAX, MESSAGE_TOO_LONG } from './plan.js';
 
 export const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
@@ -27,7 +28,7 @@ export class FrameDecoder {
 
   /** Returns why the connection ends. */
   push(piece: Uint8Array): string | undefined {
-    this.unread = joined(this.unread, piece);
+    this.unread = concatBytes([this.unread, piece]);
     while (this.unread.length >= 2) {
       const bytes = this.unread;
       const short = bytes[1]!;
@@ -52,7 +53,7 @@ export class FrameDecoder {
     }
     if (opcode === OPCODE.ping) this.answer(OPCODE.pong, payload);
     else if (opcode <= OPCODE.binary) {
-      const message = joined(this.message, payload);
+      const message = concatBytes([this.message, payload]);
       this.message = first & FINAL ? new Uint8Array() : message;
       if (first & FINAL) this.deliver(textOf(message));
     } else if (opcode !== OPCODE.pong) return 'Not a WebSocket frame';
@@ -70,17 +71,7 @@ export function encodeFrame(opcode: number, payload: Uint8Array, mask: Uint8Arra
         ? [MASKED | LENGTH_16, ...digits.slice(2)]
         : [MASKED | LENGTH_64, 0, 0, 0, 0, ...digits];
   const head = Uint8Array.of(FINAL | opcode, ...size, ...mask);
-  return joined(
-    head,
-    payload.map((byte, at) => byte ^ mask[at % mask.length]!),
-  );
+  return concatBytes([head, payload.map((byte, at) => byte ^ mask[at % mask.length]!)]);
 }
 
 const numberOf = (bytes: Uint8Array): number => bytes.reduce((sum, byte) => sum * 256 + byte, 0);
-
-function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const all = new Uint8Array(first.length + second.length);
-  all.set(first);
-  all.set(second, first.length);
-  return all;
-}

@@ -1,9 +1,9 @@
 // Finds a site's OpenAPI document, and tries its reads and writes.
 
 import { headerOf } from '@netreel/scenario';
+import { parseJson } from '@netreel/text';
 import { textOf } from '../../http/exchange.js';
 import type { Outgoing, Visited } from '../../http/lab-client.js';
-import { parseJson } from '../../http/offers.js';
 import { isDenied, isSuccess, statusOf } from '../../http/status.js';
 import { wordsOf } from '../../http/values.js';
 import type { LabScript } from '../../script/trial-lab.js';

@@ -1,8 +1,8 @@
 // Writes GraphQL's requests, and reads their results.
 
+import { parseJson } from '@netreel/text';
 import { type Exchange, textOf } from '../../http/exchange.js';
 import type { Outgoing } from '../../http/lab-client.js';
-import { parseJson } from '../../http/offers.js';
 import { isDenied, isSuccess } from '../../http/status.js';
 import type { Filler } from './field-values.js';
 import type { GraphqlSchema, Member, RootField } from './graphql-schema.js';

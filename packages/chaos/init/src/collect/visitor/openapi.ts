@@ -4,7 +4,7 @@
 import { unescape } from 'node:querystring';
 import { EXIT, UserError } from '@netreel/errors';
 import { readTextFile } from '@netreel/scenario';
-import { parseJson } from '../../http/offers.js';
+import { parseJson } from '@netreel/text';
 import { parseApiYaml } from './api-yaml.js';
 
 /** A mapping of the document. */

@@ -1,10 +1,11 @@
 // What happens to containers and to the calls of their programs.
 
 import { writeDuration } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import type { InsideMatch } from '../rule.js';
 import type { Declarations, Restoring } from './declaration.js';
 import { HOST_EFFECTS, type PowerLoss } from './hosts.js';
-import { counted, durationIfAny } from './spelling.js';
+import { durationIfAny } from './spelling.js';
 
 export type ContainerEffect =
   /** A container is killed, paused or stopped gracefully, or its TCP connections are reset: those with one of

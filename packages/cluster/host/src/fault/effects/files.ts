@@ -3,9 +3,9 @@
 import type { ContainerRow, FileSpace } from '@netreel/engine';
 import { matchingFiles } from '@netreel/programs';
 import { type RandomStream, reportCaveat } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { containersEvenIfStopped } from '../named.js';
 import type { Declarations, FaultSite } from './declaration.js';
-import { counted } from './spelling.js';
 
 /** `path`: a file, a folder or a pattern of the shell. If it is empty, what the container has written to its mounts. */
 interface FileChoice {

@@ -2,7 +2,8 @@
 
 import { type Generated, flawsOf } from '@netreel/clone';
 import type { Story } from '@netreel/sim';
-import { cell, counted, htmlTable } from '../html-table.js';
+import { counted } from '@netreel/text';
+import { cell, htmlTable } from '../html-table.js';
 import { escaped } from '../markup.js';
 import { reportPage } from '../report-page.js';
 import { dayOf, timeOfDay } from '../time-of-day.js';

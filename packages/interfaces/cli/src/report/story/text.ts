@@ -1,7 +1,7 @@
 // The story of a replay as text.
 
 import type { Story, StoryEffect } from '@netreel/sim';
-import { counted } from '../html-table.js';
+import { counted } from '@netreel/text';
 import { timeOfDay } from '../time-of-day.js';
 import { visible } from '../visible.js';
 

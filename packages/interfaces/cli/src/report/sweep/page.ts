@@ -1,8 +1,9 @@
 // The report of a sweep as one page: its plots, its points and its runs.
 
+import { counted } from '@netreel/text';
 import { summariseCaveats, writeQuantity } from '@netreel/views';
 import { caveatSection } from '../caveats.js';
-import { cell, counted, htmlTable, measurementCell } from '../html-table.js';
+import { cell, htmlTable, measurementCell } from '../html-table.js';
 import { escaped } from '../markup.js';
 import { labelOfMeasure, leftOutRemark } from '../measure-notes.js';
 import { figures } from '../plot/figures.js';

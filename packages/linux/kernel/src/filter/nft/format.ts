@@ -1,6 +1,7 @@
 // Statements and expressions of nftables in the words of nft(8), for people to read.
 
-import { type NftObject, isObject, listOf, tagOf } from './json.js';
+import { isPlainObject } from '@netreel/text';
+import { type NftObject, listOf, tagOf } from './json.js';
 
 const ELEMENTS_SHOWN = 12;
 
@@ -55,11 +56,11 @@ export function formatNft(item: unknown): string {
   if (Array.isArray(item)) return join(item, ',');
   if (typeof item === 'boolean') return item ? 'exists' : 'missing';
   if (typeof item === 'string' || typeof item === 'number') return `${item}`.replace(/[\s\p{Cc}]+/gu, ' ');
-  if (!isObject(item)) return '';
+  if (!isPlainObject(item)) return '';
   const [tag, body, value] = tagOf(item);
   if (/^([&|^]|<<|>>)$/.test(tag)) return tag === '|' ? `(${join(value, ' | ')})` : join(value, ` ${tag} `);
   if (/^([sd]nat|redirect|masquerade)$/.test(tag)) return words(tag, nat(body));
-  return FORMS.get(tag)?.(body, value) ?? words(tag, ...(isObject(value) ? Object.values(value) : [value]));
+  return FORMS.get(tag)?.(body, value) ?? words(tag, ...(isPlainObject(value) ? Object.values(value) : [value]));
 }
 
 function elements(all: readonly unknown[]): string {

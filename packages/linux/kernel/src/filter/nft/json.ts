@@ -1,16 +1,14 @@
 // The shapes of libnftables-json(5). Its values come from users' files, so each is checked where it is used.
 
+import { isPlainObject } from '@netreel/text';
+
 /** The properties of a table, chain, rule, set, statement or expression. */
 export type NftObject = Readonly<Record<string, unknown>>;
 
-/** Whether the value is a JSON object. */
-export const isObject = (value: unknown): value is NftObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Takes `{"match": {…}}` apart. `body` is empty where the value is no object, and `tag` without a wrapper. */
 export function tagOf(tagged: unknown): readonly [tag: string, body: NftObject, value: unknown] {
-  const [tag = '', value] = isObject(tagged) ? (Object.entries(tagged)[0] ?? []) : [];
-  return [tag, isObject(value) ? value : {}, value];
+  const [tag = '', value] = isPlainObject(tagged) ? (Object.entries(tagged)[0] ?? []) : [];
+  return [tag, isPlainObject(value) ? value : {}, value];
 }
 
 /** nft prints a list of one as that value alone. */

@@ -1,8 +1,9 @@
 // nft: loads and lists rule sets as JSON (libnftables-json(5)), and takes the commands of `nft-text.ts`.
 
-import { type NftObject, formatNft, isObject, tagOf } from '@netreel/kernel';
+import { type NftObject, formatNft, tagOf } from '@netreel/kernel';
 import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { isPlainObject } from '@netreel/text';
 import { parseOptions } from '../../usage.js';
 import { NO_OBJECT, NftBatch } from './nft-batch.js';
 import { commandsOfText } from './nft-text.js';
@@ -60,7 +61,9 @@ function commandsOf(text: string): readonly unknown[] | string {
     return 'the input is not valid JSON; it may have been cut off';
   }
   if (isDeeper(document, NESTING_MAX)) return `the JSON is nested more than ${NESTING_MAX} deep`;
-  return isObject(document) && Array.isArray(document.nftables) ? document.nftables : 'the JSON has no list "nftables"';
+  return isPlainObject(document) && Array.isArray(document.nftables)
+    ? document.nftables
+    : 'the JSON has no list "nftables"';
 }
 
 const isDeeper = (value: unknown, depth: number): boolean =>

@@ -2,6 +2,7 @@
 
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { parseJson } from '@netreel/text';
 
 /** As if the real process had been killed. */
 const LOST = 137;
@@ -17,7 +18,7 @@ export function* attached(sys: Sys): Operation<number> {
     const line = yield* sys.readLine();
     if (line === undefined) return LOST;
     const [, kind, rest = ''] = /^([12x]) ?(.*)$/.exec(line) ?? [];
-    const piece = kind === undefined ? undefined : valueOf(rest);
+    const piece = kind === undefined ? undefined : parseJson(rest);
     if (kind === 'x' && typeof piece === 'number') return piece & 255;
     if (typeof piece !== 'string' || kind === 'x') {
       sys.stderr('attached: stands for a real program; `netreel attach` starts it\n');
@@ -25,14 +26,5 @@ export function* attached(sys: Sys): Operation<number> {
     }
     if (kind === '2') sys.stderr(piece);
     else sys.stdout(piece);
-  }
-}
-
-/** Of a JSON text; undefined when it is none, as when a person types it. */
-function valueOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }

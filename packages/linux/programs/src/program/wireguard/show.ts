@@ -3,6 +3,7 @@
 import { type LinkRow, type WireguardPeerRow, formatAllowedIp } from '@netreel/kernel';
 import { type Sys, calendarAt } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { formatAddress } from '@netreel/wire';
 
 const NONE = '(none)';
@@ -110,7 +111,7 @@ function duration(seconds: number): string {
   const parts = Object.entries(UNIT_SECONDS).flatMap(([unit, length]) => {
     const count = Math.floor(rest / length);
     rest %= length;
-    return count === 0 ? [] : `${count} ${unit}${count === 1 ? '' : 's'}`;
+    return count === 0 ? [] : counted(count, unit);
   });
   return parts.join(', ');
 }
