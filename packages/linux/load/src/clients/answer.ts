@@ -5,6 +5,7 @@ import { textOf } from '@netreel/process';
 import { fromBase64 } from '@netreel/programs';
 import type { Json } from '@netreel/sim';
 import { type ClientOperation, DATA_TYPES, DECLINED, hasResult } from '@netreel/checkers';
+import { parseJson } from '@netreel/text';
 import type { AnswerPattern, ValuePlace } from '../http/plan.js';
 import type { ClientsPlan, OperationPlan } from './plan.js';
 
@@ -136,11 +137,7 @@ export function extracted(text: string, value: ValuePlace | undefined): Json | u
 }
 
 function parsed(text: string): Json | undefined {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return undefined;
-  }
+  return parseJson(text) as Json | undefined;
 }
 
 /** The part `[]` stands for each item of a list. */
