@@ -87,13 +87,7 @@ export class DatabaseSession implements Session {
   private query(line: string, until: SimTime): Operation<Reply> {
     const { protocol } = this;
     return this.converse(until, function* (connection) {
-      const {
-        rows,
-        tags = [],
-        error,
-        warning,
-        isInTransaction = false,
-      } = yield* protocol.query(connection, utf8(line));
+      const { rows, tags = [], error, isInTransaction = false } = yield* protocol.query(connection, utf8(line));
       const lines = rows?.map((row) => row.join('\t')) ?? tags;
       return {
         status: error === undefined ? 0 : 1,
