@@ -1,5 +1,6 @@
 // The build leaves tests out, and they run without a look at their types. So this one looks: a test that asks for what
-// is no longer there under that name would pass with `undefined`.
+// is no longer there under that name would pass with `undefined`. Sources are not checked again: the compiler
+// reads the declarations that the build has written.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,5 +1,10 @@
-import { hostProfile } from '@netreel/sim';
-import { type LabOptions, planLab } from './options.js';
+import { type LabSpec, hostProfile } from '@netreel/sim';
+import type { LabOptions } from './options.js';
+
+// Tests are checked against the library's declarations, which leave out what is internal.
+const { planLab } = jest.requireActual<{
+  planLab(options: LabOptions, name: string, environment: NodeJS.ProcessEnv): { lab: LabSpec };
+}>('./options.js');
 
 function versionsOf(options: LabOptions, environment = {}): string[] {
   const { lab } = planLab(options, 'lab', environment);
