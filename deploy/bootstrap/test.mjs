@@ -1,6 +1,7 @@
 // npm test and its variants: sets up what is missing and runs the tests. The last line is `N passed, N failed`.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -10,15 +11,19 @@ import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
 import { testsFor } from '../../test/support/jest/areas.cjs';
-import { listedCostOf, overBudget, saveAsListed } from '../../test/support/jest/cpu-budget.cjs';
+import { listedCostOf, overBudget } from '../../test/support/jest/cpu-budget.cjs';
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
 import { QUICK_PROJECTS } from '../../test/support/jest/projects.cjs';
-import { countReleaseOnly, skipLines, skipsOf } from '../../test/support/jest/skips.mjs';
+import { resultsOfRun, sumOf, totalsOf } from '../../test/support/jest/results.cjs';
+import { runOptions } from '../../test/support/jest/run-options.cjs';
+import { isRefused, skipLines } from '../../test/support/jest/skips.cjs';
 import { V8_FLAGS } from '../../test/support/jest/v8-flags.cjs';
+import { printReleaseStatus } from './release-status.mjs';
 import { prepareServers } from './servers.mjs';
 
 const FILES_SHOWN = 20;
 const WORKERS_MAX = 8;
+const IS_RELEASE = process.env.TEST_EXHAUSTIVE === '1';
 
 /** Packages of users, from the registry: undefined when they are there. */
 function missingPackages() {
@@ -43,12 +48,23 @@ function printCpuTimes(measurements, setUpSeconds) {
     console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   }
   // The budgets are those of the samples that CI runs.
-  if (!process.env.TEST_EXHAUSTIVE) for (const line of overBudget(measurements)) console.log(`! ${line}`);
+  if (!IS_RELEASE) for (const line of overBudget(measurements)) console.log(`! ${line}`);
   if (process.platform !== 'linux') return;
   const minutes = (seconds) => (seconds / 60).toFixed(1);
   // Warm processes end after their workers, so nobody has waited for them.
   const seconds = measurements.reduce((sum, { ofChildren }) => sum + ofChildren, cpuSeconds());
   console.log(`CPU time: ${minutes(seconds)} minutes, of which set-up took ${minutes(setUpSeconds)}`);
+}
+
+function printSkipsAndFailures(results) {
+  const skips = results.flatMap((result) => result.skips);
+  for (const line of skipLines(skips.filter((skip) => !isRefused(skip)))) console.log(line);
+  for (const { file, name } of skips.filter(isRefused)) {
+    console.log(`✗ skipped, which CI=true does not allow: ${file}: ${name}`);
+  }
+  for (const { file, failed } of results) if (failed > 0) console.log(`✗ ${failed} failed in ${file}`);
+  const leftOut = sumOf(results, 'releaseOnly');
+  if (leftOut > 0) console.log(`${leftOut} further tests or groups of these files run only in npm run test:release`);
 }
 
 function printWhatIsLeft() {
@@ -66,7 +82,19 @@ function changedTests(given) {
   return [...options, '--testPathPatterns', ...paths.map((path) => join(root, path).replace(/[^\w/-]/g, '\\$&'))];
 }
 
-const typed = process.argv.slice(2);
+/** Separates `--minutes N` from the other words. Ends the process if the option is wrong. */
+function takeLimit(args) {
+  const { tokens } = parseArgs({ args, options: { minutes: { type: 'string' } }, strict: false, tokens: true });
+  const option = tokens.find(({ name }) => name === 'minutes');
+  if (option === undefined) return { limitSeconds: Infinity, typed: args };
+  const limitSeconds = 60 * Number(option.value);
+  const typed = args.toSpliced(option.index, option.inlineValue ? 1 : 2);
+  if (IS_RELEASE && limitSeconds > 0) return { limitSeconds, typed };
+  console.error('netreel: --minutes is an option of test:release, and takes a positive number');
+  process.exit(2);
+}
+
+const { limitSeconds, typed } = takeLimit(process.argv.slice(2));
 const words = typed[0] === '--changed' ? changedTests(typed.slice(1)) : typed;
 const isQuick = !choosesFiles(words);
 const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
@@ -74,7 +102,6 @@ const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
 const workers = words.length === 0 ? [`--maxWorkers=${Math.min(availableParallelism(), WORKERS_MAX)}`] : [];
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-test-'));
-const report = join(folder, 'report.json');
 const cpuLog = join(folder, 'cpu.jsonl');
 let passed = 0;
 let failed = 1;
@@ -87,28 +114,19 @@ try {
   if (lacking !== undefined) console.log(`  ! ${lacking}; the test that needs them is skipped`);
   const jest = join(root, 'node_modules', 'jest', 'bin', 'jest.js');
   const setUpSeconds = cpuSeconds();
+  const run = process.env.TEST_RUN || randomUUID();
+  const ofEarlierStages = resultsOfRun(root, run).length;
   const status = await passThrough(process.execPath,
-    [...V8_FLAGS, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
-    { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
+    [...V8_FLAGS, jest, ...workers, ...words, ...selection, ...runOptions(IS_RELEASE)],
+    { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog, TEST_RUN: run, TEST_LIMIT_SECONDS: limitSeconds } });
   const measurements = readMeasurements(cpuLog)
     .map((each) => ({ ...each, file: relative(root, each.testPath) }));
   printCpuTimes(measurements, setUpSeconds);
-  if (process.env.WRITE_CPU_TIMES) saveAsListed(measurements);
-  const result = JSON.parse(readFileSync(report, 'utf8'));
-  passed = result.numPassedTests;
-  // A file that could not even be loaded counts as one failure.
-  failed = result.numFailedTests + result.numRuntimeErrorTestSuites;
-  // A name pattern skips all other tests.
-  const skips = words.some((word) => /^(-t|--testNamePattern)/.test(word)) ? [] : skipsOf(result, root);
-  const refused = skips.filter(({ reason }) => process.env.CI === 'true' && reason === undefined);
-  for (const line of skipLines(skips.filter((each) => !refused.includes(each)))) console.log(line);
-  for (const { file, name } of refused) console.log(`✗ skipped, which CI=true does not allow: ${file}: ${name}`);
-  const leftOut = countReleaseOnly(result);
-  if (leftOut > 0) console.log(`${leftOut} further tests or groups of these files run only in npm run test:release`);
+  const results = resultsOfRun(root, run).slice(ofEarlierStages);
+  printSkipsAndFailures(results);
   if (isQuick) printWhatIsLeft();
-  failed += refused.length;
-  if (status !== 0 && failed === 0) failed = 1;
-  if (passed === 0 && failed === 0) failed = 1;
+  if (IS_RELEASE) await printReleaseStatus(jest);
+  ({ passed, failed } = totalsOf(results, status));
 } catch (error) {
   console.error(`netreel: the tests could not be run: ${error.message}`);
 } finally {

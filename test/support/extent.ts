@@ -4,7 +4,7 @@
 /** True under `npm run test:release`. */
 export const IS_EXHAUSTIVE = process.env['TEST_EXHAUSTIVE'] === '1';
 
-/** `test/support/jest/skips.mjs` knows this prefix. */
+/** `test/support/jest/skips.cjs` knows this prefix. */
 const announce = (name: unknown): void => it.todo(`test:release: ${String(name)}`);
 const announced = Object.assign((name: unknown) => announce(name), { each: () => announce });
 

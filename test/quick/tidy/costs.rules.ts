@@ -31,7 +31,7 @@ describe('tests', () => {
     expect(tests.filter((path) => projectOf(path) === undefined)).toEqual([]);
   });
 
-  it('each has a cost in cpu-seconds.json, which `WRITE_CPU_TIMES=1 npm test -- FILE` writes', () => {
+  it('each has a cost in cpu-seconds.json, which `npm run test:costs -- FILE` writes after a run', () => {
     expect(tests.filter((path) => !(LISTED_SECONDS[path]! > 0))).toEqual([]);
     expect(Object.keys(LISTED_SECONDS).filter((path) => !tests.includes(path))).toEqual([]);
   });

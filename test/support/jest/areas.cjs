@@ -76,6 +76,7 @@ const AREAS = {
   'full/python': ['packages/guests/python'],
   'full/reach': ['packages/cluster/reach', 'packages/linux/kernel/src/filter'],
   'full/rules': ['test/lint', 'tsconfig', '.ox'],
+  'full/runner': ['test/support/jest'],
   'full/scenarios': [
     'scenarios',
     'packages/labs/scenario',

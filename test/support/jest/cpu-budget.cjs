@@ -13,8 +13,8 @@ const TOLERANCE = 2;
 const SLACK_SECONDS = 15;
 
 /** The number of the listed files of these projects, and their CPU time. */
-function listedCostOf(projects) {
-  const rows = Object.entries(LISTED_SECONDS).filter(([file]) => projects.includes(projectOf(file)));
+function listedCostOf(projects, listed = LISTED_SECONDS) {
+  const rows = Object.entries(listed).filter(([file]) => projects.includes(projectOf(file)));
   return { files: rows.length, seconds: rows.reduce((sum, [, seconds]) => sum + seconds, 0) };
 }
 
@@ -28,14 +28,15 @@ function overBudget(measurements) {
   });
 }
 
-/** Files that were not measured keep their figures. */
-function saveAsListed(measurements) {
-  const measured = measurements.map(({ file, seconds }) => [file, Math.max(0.1, Number(seconds.toFixed(1)))]);
+/** Writes pairs of a file and its seconds, and returns the new list. Other files that exist keep their figures. */
+function saveAsListed(figures) {
+  const measured = figures.map(([file, seconds]) => [file, Math.max(0.1, Number(seconds.toFixed(1)))]);
   const rows = [...new Map([...Object.entries(LISTED_SECONDS), ...measured])]
     .filter(([file]) => existsSync(join(ROOT, file)))
     .sort();
-  const text = JSON.stringify(Object.fromEntries(rows), undefined, 2);
-  writeFileSync(join(__dirname, 'cpu-seconds.json'), `${text}\n`);
+  const listed = Object.fromEntries(rows);
+  writeFileSync(join(__dirname, 'cpu-seconds.json'), `${JSON.stringify(listed, undefined, 2)}\n`);
+  return listed;
 }
 
 module.exports = { LISTED_SECONDS, listedCostOf, overBudget, saveAsListed };

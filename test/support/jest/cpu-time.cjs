@@ -4,9 +4,6 @@
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 
 const TICKS_PER_SECOND = 100;
-const LOG = process.env.TEST_CPU_LOG;
-// A jest that a test starts is counted as part of that test.
-delete process.env.TEST_CPU_LOG;
 
 /**
  * The CPU time of this process and, on Linux, of the descendants that it has waited for (cutime and
@@ -22,9 +19,15 @@ function cpuSeconds() {
 
 /** The same for the children that this process has not yet waited for, such as warm processes. */
 function childSeconds() {
+  return childIds()
+    .flatMap(timesOf)
+    .reduce((sum, seconds) => sum + seconds, 0);
+}
+
+/** The children of this process on Linux; none elsewhere. */
+function childIds() {
   const list = `/proc/self/task/${process.pid}/children`;
-  const children = existsSync(list) ? (readFileSync(list, 'latin1').match(/\d+/g) ?? []) : [];
-  return children.flatMap(timesOf).reduce((sum, seconds) => sum + seconds, 0);
+  return existsSync(list) ? (readFileSync(list, 'latin1').match(/\d+/g) ?? []).map(Number) : [];
 }
 
 /** utime, stime, cutime and cstime, in seconds. */
@@ -35,13 +38,13 @@ function timesOf(pid) {
   return fields.slice(11, 15).map((ticks) => ticks / TICKS_PER_SECOND);
 }
 
-/** Returns the function that ends the measurement and appends it to the file TEST_CPU_LOG. */
-function startMeasurement(testPath) {
+/** Returns the function that ends the measurement and appends it to the log, if there is one. */
+function startMeasurement(log, testPath) {
   const [start, childrenStart] = [cpuSeconds(), childSeconds()];
   return () => {
     const ofChildren = childSeconds() - childrenStart;
     const seconds = cpuSeconds() - start + ofChildren;
-    if (LOG) appendFileSync(LOG, `${JSON.stringify({ testPath, seconds, ofChildren })}\n`);
+    if (log) appendFileSync(log, `${JSON.stringify({ testPath, seconds, ofChildren })}\n`);
   };
 }
 
@@ -55,4 +58,14 @@ function readMeasurements(log) {
     .sort((one, other) => other.seconds - one.seconds);
 }
 
-module.exports = { cpuSeconds, readMeasurements, startMeasurement };
+/** The measurement of a file that has ended; undefined under stock jest, or if its worker died. */
+function measurementOf(log, testPath) {
+  if (!log || !existsSync(log)) return undefined;
+  const quotedPath = JSON.stringify(testPath);
+  const line = readFileSync(log, 'utf8')
+    .split('\n')
+    .findLast((each) => each.includes(quotedPath));
+  return line && JSON.parse(line);
+}
+
+module.exports = { childIds, cpuSeconds, measurementOf, readMeasurements, startMeasurement };

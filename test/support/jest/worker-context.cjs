@@ -7,6 +7,10 @@ const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 const { startMeasurement } = require('./cpu-time.cjs');
 
+const CPU_LOG = process.env.TEST_CPU_LOG;
+// A jest that a test starts is counted as part of that test.
+delete process.env.TEST_CPU_LOG;
+
 const { compileFunction, createContext } = vm;
 const compiled = new Map();
 
@@ -72,6 +76,6 @@ module.exports = function environmentOf(config, context) {
     config.globalConfig.collectCoverage
     || /\bjest\.(mock|doMock|setMock|resetModules|useFakeTimers)\b/.test(readFileSync(context.testPath, 'utf8'));
   const environment = isAlone ? new WorkerContext(config, context) : (shared ??= new WorkerContext(config, context));
-  environment.endMeasurement = startMeasurement(context.testPath);
+  environment.endMeasurement = startMeasurement(CPU_LOG, context.testPath);
   return environment;
 };
