@@ -25,8 +25,9 @@ export async function preparePackages({ compiles = false } = {}) {
   mkdirSync(state, { recursive: true });
   const pnpm = join(tools, 'node_modules', 'pnpm', 'bin', 'pnpm.cjs');
   const wanted = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).packageManager;
+  // No package is compiled here, so one installation serves every version of Node.js.
   const stamp = createHash('sha256').update(wanted).update(readFileSync(join(root, 'pnpm-lock.yaml')))
-    .update(process.version).digest('hex');
+    .update(`${process.platform}-${process.arch}`).digest('hex');
   const stampFile = join(state, 'packages.stamp');
   const installed = existsSync(join(root, 'node_modules')) && existsSync(stampFile)
     && readFileSync(stampFile, 'utf8') === stamp;

@@ -1,5 +1,5 @@
 // Nothing of the machine enters a history. Runs are verified in another folder, time zone and locale, by each Node.js
-// in `.netreel/nodes`, which `.ci/install` fills. One of them is another build of the version that runs this test.
+// in `.netreel/nodes`, which `.ci/install-release` fills. One is another build of the version that runs this test.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Netreel on the other supported versions of Node.js, which `.ci/install` puts into `.netreel/nodes/VERSION/bin`.
+// Netreel on the other supported versions of Node.js, which `.ci/install-release` puts into `.netreel/nodes/VERSION`.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
