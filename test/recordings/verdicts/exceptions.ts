@@ -9,7 +9,8 @@ interface Exception {
   readonly reason: string;
 }
 
-const BEFORE_0_8 = ['0.7.0'];
+const FROM_0_2_TO_0_7 = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
+const BEFORE_0_8 = ['0.1.0-1b9ce3ea', ...FROM_0_2_TO_0_7];
 
 export const EXCEPTIONS: readonly Exception[] = [
   {
@@ -50,7 +51,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     cases: ['set-lost-late.yaml'],
-    releases: BEFORE_0_8,
+    releases: FROM_0_2_TO_0_7,
     changes: ['exit 0 → 1', 'no-lost-writes of clients: held → failed'],
     reason: 'The kill loses acknowledged writes, and the final read came before it.',
   },
@@ -62,13 +63,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     cases: ['strict-outage.yaml'],
-    releases: BEFORE_0_8,
+    releases: FROM_0_2_TO_0_7,
     changes: ['exit 0 → 1', '--strict: held → failed'],
     reason: 'A workload without any answer or check shows nothing, and --strict must fail for that.',
   },
   {
     cases: ['strict-tear-down.yaml'],
-    releases: BEFORE_0_8,
+    releases: FROM_0_2_TO_0_7,
     changes: ['exit 0 → 1', '--strict: held → failed'],
     reason: 'The copies were never seen to settle, and --strict must fail for what a verdict does not cover.',
   },
