@@ -117,12 +117,16 @@ it.each([
     const hosts = ['host1', 'host2', 'host3'];
     const routes = hosts.map((host) => `"nats://${host}:6222"`).join();
     const files = {
-      'nats.conf': `jetstream { store_dir: /data, sync_interval: always }\ncluster { name: lab, port: 6222, routes: [${routes}] }`,
+      'nats.conf':
+        `jetstream { store_dir: /data, sync_interval: always }\n`
+        + `cluster { name: lab, port: 6222, routes: [${routes}] }`,
     };
     const path = `/data/jetstream/*/streams/*/msgs/${damaged}`;
     const steps = [
       ...hosts.map((host, place) => ({
-        [host]: `docker run -d --name n${place + 1} --network host -v data:/data -v /nats.conf:/nats.conf --entrypoint nats-server test/nats-2.10 -n ${host} -c /nats.conf`,
+        [host]:
+          `docker run -d --name n${place + 1} --network host -v data:/data -v /nats.conf:/nats.conf `
+          + `--entrypoint nats-server test/nats-2.10 -n ${host} -c /nats.conf`,
       })),
       { wait: '5s' },
       { workload: workloadOf('nats://$target', { to: hosts, for: '6s', rate: '10/s', recover: '10s', settle: '2s' }) },

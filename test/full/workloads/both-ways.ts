@@ -1,7 +1,7 @@
 // Runs the same steps as a scenario and through the library. A verdict is the detail of the first failure.
 
 import { evaluateSteps, runEmbedded } from '@netreel/lab';
-import { startLab } from '@netreel/library';
+import { type HeldFault, startLab } from '@netreel/library';
 import { readScenario } from '@netreel/scenario';
 
 export const PASSES = 'passes';
@@ -24,7 +24,9 @@ export async function verdictOfScenario(steps, defaults = 3) {
 
 export async function verdictOfTest(steps, defaults = 3) {
   const lab = await startLab({ defaults, hosts: 1 });
-  const [workloads, faults, errors] = [[], [], []];
+  const workloads: Promise<unknown>[] = [];
+  const faults: HeldFault[] = [];
+  const errors: Error[] = [];
   const note = (error) => errors.push(error);
   for (const step of steps) {
     if (step.workload)
@@ -32,7 +34,7 @@ export async function verdictOfTest(steps, defaults = 3) {
         lab.workload({ ...step.workload, finalRead: step.workload['final-read'], from: 'host1/box' }).catch(note),
       );
     else if (step.fault) faults.push(await lab.fault(step.fault));
-    else if (step.lift) await faults.pop().lift();
+    else if (step.lift) await faults.pop()!.lift();
     else await (step.wait ? lab.wait(step.wait) : lab.host('host1').run(step.host1));
   }
   await Promise.all(workloads);

@@ -31,7 +31,7 @@ const GROUP = {
 };
 
 /** A name, the steps, and the verdicts with a durable Redis and with one that forgets at each restart. */
-const CASES = [
+const CASES: [string, object[], ...string[]][] = [
   ['a clean-up', [set(), wait(4), redis('flushall')], PASSES],
   ['a step that adds a value', [set(), wait(4), redis('sadd s1 999')], PASSES],
   ['a step that overwrites a register', [register(), wait(4), redis('set s 1')], PASSES],
@@ -59,7 +59,7 @@ const CASES = [
   ['a crash, then the removal of all', [set(), wait(20), ...CRASH, { host1: 'docker rm -f box db' }], PASSES, LOST],
   [
     'a crash of the leader',
-    [set(GROUP), wait(1), { fault: { ...CRASH[0].fault, kill: 'store:leader' } }],
+    [set(GROUP), wait(1), { fault: { kill: 'store:leader', for: '1s', restore: true } }],
     PASSES,
     LOST,
   ],

@@ -30,7 +30,7 @@ export const SOUND = {
 
 const { set, list, register, counter, bank, queue, lock, transaction } = SOUND;
 
-/** `shows` is a part of the result. With `needsCalibration`, concurrent operations cannot tell it from a server's fault. */
+/** `shows` is a part of the result. With `needsCalibration`, the clients' work alone cannot reveal the slip. */
 export const SLIPS: Record<string, { keys: object; shows: string; needsCalibration?: true }> = {
   'a read of another key': { keys: { ...set, read: `${CLI} smembers t` }, shows: 'smembers t`, got ``' },
   'a read of the first value only': { keys: { ...list, read: `${CLI} lrange s 0 0` }, shows: 'took it for [1]' },

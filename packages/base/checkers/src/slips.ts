@@ -159,7 +159,7 @@ function doubtfulAcknowledgement(
   });
   if (judgeClientHistory({ ...history, operations }, question) !== undefined) return undefined;
   const problem =
-    `the check fails only because of ${odd.length} of the answers to ${odd[0]!.type}, which differ from all before the first `
-    + 'fault; say by the key "ok" what a success looks like';
+    `the check fails only because of ${odd.length} of the answers to ${odd[0]!.type}, which differ from all `
+    + 'before the first fault; say by the key "ok" what a success looks like';
   return slipOf(DOUBTFUL, problem, [odd[0]!.oddExchange!]);
 }

@@ -81,7 +81,7 @@ export function builtInClientOf(type: string, text: string): ProtocolOperation |
   const own = url.parameters.filter(([name]) => name === 'queue' || name === 'type');
   const isValid = /^(queue=[\w.:${}-]{1,200}|type=(classic|quorum))$/.test(own.map((each) => each.join('=')).join('&'));
   if (own.length > 0 && (scheme !== 'amqp' || !isValid))
-    return 'only an amqp:// URL has a parameter for its queue: ?queue=NAME for one that exists, ?type=classic or ?type=quorum';
+    return 'only an amqp:// URL has a parameter for its queue: ?queue=NAME, ?type=classic or ?type=quorum';
   return {
     kind: 'protocol',
     scheme,

@@ -36,7 +36,7 @@ export const lock: DataType<'acquire' | 'release', 'mutual-exclusion'> = {
   },
   slipOf: (calm, { operations, leaseNs }) =>
     !operations.some(({ reason }) => reason === DECLINED) && isNeverExclusive(calm, leaseNs)
-      ? 'every acquire succeeded at once, even while another client held the lock; "ok" or "declined" must tell a refusal'
+      ? 'every acquire succeeded at once, even while another held the lock; "ok" or "declined" must tell a refusal'
       : undefined,
   elle: () => "elle-cli's mutex knows neither tokens nor leases, so it would blame a correct lock",
 };

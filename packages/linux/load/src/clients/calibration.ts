@@ -121,7 +121,10 @@ class Calibration {
         last.outcome === 'ok' ? this.check(this.recorder.operations.slice(0, -1), last) : this.neverSucceeded();
       if (problem === undefined || !(yield* this.mayRetry(runtime))) return problem;
     }
-    return `the queue never became empty; ${take.type} must remove its message, and "absent" says what an empty queue answers`;
+    return (
+      `the queue never became empty; ${take.type} must remove its message, `
+      + `and "absent" says what an empty queue answers`
+    );
   }
 
   /** A second client asks for the lock while the first holds it, and must get it afterwards. */
