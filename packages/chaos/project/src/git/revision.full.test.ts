@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findRepository, gitLine } from './repository.js';
@@ -9,11 +9,15 @@ import { readWorkTree } from './work-tree.js';
 const FUNCTIONS = `commit() { git add -A; git commit -m change; }
 create() { git init "$1"; cd "$1"; mkdir conf; echo old >conf/file; }`;
 const PLAIN = 'create shop; commit; echo new >conf/file; commit';
-const NESTED = `(create inner; commit); (create outer; git submodule add ../inner; commit)
+const NEST = `(create inner; commit); (create outer; git submodule add ../inner; commit)
 create shop; git submodule add ../outer; git submodule update --init --recursive; commit`;
-const BUMPED = `${NESTED}; (cd ../inner; echo new >conf/file; commit); (cd ../outer; git -C inner pull; commit)
+const BUMP = `(cd ../inner; echo new >conf/file; commit); (cd ../outer; git -C inner pull; commit)
 git -C outer pull; git submodule foreach git submodule update; commit`;
+/** These copy the repositories back to where they were made, since a submodule's URL is an absolute path. */
+const NESTED = 'cp -Rp ../nested/. .; cd shop';
+const BUMPED = 'cp -Rp ../bumped/. .; cd shop';
 const INNER = 'outer/inner/conf/file';
+let root: string;
 let top: string;
 
 const sh = (script: string): string =>
@@ -24,13 +28,18 @@ const sh = (script: string): string =>
     encoding: 'utf8',
   });
 
-beforeEach(() => {
-  top = realpathSync(mkdtempSync(join(tmpdir(), 'netreel-git-')));
-  Object.assign(process.env, { GIT_CONFIG_GLOBAL: join(top, 'config'), GIT_CONFIG_NOSYSTEM: '1' });
+beforeAll(() => {
+  root = realpathSync(mkdtempSync(join(tmpdir(), 'netreel-git-')));
+  top = join(root, 'top');
+  mkdirSync(top);
+  Object.assign(process.env, { GIT_CONFIG_GLOBAL: join(root, 'config'), GIT_CONFIG_NOSYSTEM: '1' });
   sh(
     'for each in "user.name a" "user.email a@a.test" "protocol.file.allow always"; do git config --global $each; done',
   );
+  sh(`${NEST}; cp -Rp .. ../../nested; ${BUMP}; cd ../..; mv top bumped`);
 });
+afterAll(() => rmSync(root, { recursive: true }));
+beforeEach(() => mkdirSync(top));
 afterEach(() => {
   for (const name of ['GIT_DIR', 'GIT_WORK_TREE', 'GIT_INDEX_FILE', 'GIT_LFS_SKIP_SMUDGE']) delete process.env[name];
   rmSync(top, { recursive: true });
