@@ -21,6 +21,7 @@ const pings = (host: number): string => `docker run -d busybox ping -i 0.0017 19
 /** Members come and go, send to each other and to a node outside, and answer the scenario. */
 const TEXT = `name: joint
 hosts: 4
+think-time: 20ms
 steps:
   - together: [host1: "${ticks(0.0007)}", host2: "${pings(1)}", host3: "${ticks(0.0031)}"]
   - wait: 80ms

@@ -31,7 +31,7 @@ it('kills them at the same points in a re-execution', async () => {
 
 it('measures again from the moment of a fork', async () => {
   // The scenario's last wait has just begun. Another seed changes the leak's output, so no recorded point matches.
-  await held('fork', first.run, '--at', `${Math.ceil(first.virtualNs / 1e9) - 20}s`, '--seed', '7');
+  await held('fork', first.run, '--at', `${Math.ceil(first.virtualNs / 1e9) - 10}s`, '--seed', '7');
 });
 
 describeWithServers('over processes', () => {

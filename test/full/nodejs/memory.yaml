@@ -29,6 +29,6 @@ steps:
   - host1: docker run -d --name leak -m 1g --restart on-failure:1 node:20 node -e
       "const held = []; setInterval(() => console.log(held.push(Array(1e5).fill(0)), Math.random()), 200)"
   - host1: docker update -m 24m leak
-  - wait: 20s
+  - wait: 10s
   - host1: docker inspect -f '{{.State.ExitCode}},{{.State.OOMKilled}},{{.RestartCount}}' busy loop bytes array heap leak
     expect: { stdout: '/^0,false,0\s(137,true,0\s){3}134,false,0\s137,true,1/' }

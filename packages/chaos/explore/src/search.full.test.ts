@@ -98,7 +98,8 @@ explore: { kinds: [], operations: [stop], faults: 1 }`);
 }, 60_000);
 
 it('coverage over two generations is the same on one worker and on twenty', async () => {
-  const pair = new ScenarioText('pair.yaml', text.replace(/^always.*\n/m, '').replace('faults: 6', 'faults: 2'));
+  const short = text.replace('100s', '25s').replace('[5s, 20s]', '[5s, 10s]').replace('[10s, 30s]', '[5s, 10s]');
+  const pair = new ScenarioText('pair.yaml', short.replace(/^always.*\n/m, '').replace('faults: 6', 'faults: 2'));
   const covered = async (pool: WorkerPool): Promise<Search['coverage']> => {
     const search = new Search(new WrittenScenario(pair, scenarioOf(pair).lab), hostWith(pool));
     await search.run(readBudget(pair, [0, 0]), { from: 1, count: 28 }, () => undefined);

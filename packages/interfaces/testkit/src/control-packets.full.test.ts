@@ -5,9 +5,11 @@ import { type AnyRecord, type LabSpec, NEVER, SECOND, recordOf } from '@netreel/
 import { TestLab, labOf } from './lab.js';
 
 const HOSTS = ['host1', 'host2', 'host3', 'host4'];
+/** The longest that gossip's suspicion takes to become a failure. */
+const SETTLING_SECONDS = 60;
 
-function cluster(spec: Partial<LabSpec> = {}, managers = 3) {
-  const lab = new TestLab({ ...labOf(HOSTS.length, 1, managers === 0), ...spec });
+function cluster(spec: Partial<LabSpec> = {}, managers = 3, hosts = HOSTS) {
+  const lab = new TestLab({ ...labOf(hosts.length, 1, managers === 0), ...spec });
   const say = (host: string, line: string) => {
     const { stdout, stderr } = lab.command(host, line, 120 * SECOND)!;
     return (stdout + stderr).trim().split('\n').sort().join('\n');
@@ -20,7 +22,7 @@ function cluster(spec: Partial<LabSpec> = {}, managers = 3) {
     return () => order(recordOf(hostInputs, { type: 'FaultLifted', id: 'f' }));
   };
   if (managers > 0) say('host1', 'docker swarm init');
-  for (const [index, host] of managers > 0 ? HOSTS.slice(1).entries() : []) {
+  for (const [index, host] of managers > 0 ? hosts.slice(1).entries() : []) {
     const token = say('host1', `docker swarm join-token -q ${index + 1 < managers ? 'manager' : 'worker'}`);
     say(host, `docker swarm join --token ${token} 192.168.65.11:2377`);
   }
@@ -31,7 +33,7 @@ function cluster(spec: Partial<LabSpec> = {}, managers = 3) {
   const view = () => ({
     nodes: say('host2', `docker node ls --format '{{.Hostname}} {{.Status}}'`),
     tasks: say('host2', 'docker exec client nslookup -type=a tasks.web.').match(/Address: 10\./g)?.length,
-    members: HOSTS.map((host) => [...lab.host(host).tables.gossip.members.values()].map(({ state }) => state).sort()),
+    members: hosts.map((host) => [...lab.host(host).tables.gossip.members.values()].map(({ state }) => state).sort()),
   });
   const sent = (type: string) =>
     lab.commits
@@ -63,10 +65,10 @@ it.each<[string, object, number]>([
     const { lab, say, wait, fault, view, sent } = cluster({ shortcuts }, managers);
     const before = { ...view(), logs: say('host2', 'docker service logs --raw web') };
     const heal = fault(rule);
-    wait(90);
+    wait(SETTLING_SECONDS);
     const during = view();
     heal();
-    wait(90);
+    wait(SETTLING_SECONDS);
     expect(sent('AssignmentsSent')).toBe(shortcuts);
     expect(badMessages(lab)).toEqual([0, 0, 0, 0]);
     return { before, during, after: view() };
@@ -117,12 +119,12 @@ it.each([
   [5, 5500, 'down'],
 ])('with a heartbeat of %d s, a node behind a delay of %d ms is %s', (period, delayMs, state) => {
   for (const shortcuts of [true, false]) {
-    const { say, wait, fault } = cluster({ shortcuts }, 1);
+    const { say, wait, fault } = cluster({ shortcuts }, 1, ['host1', 'host2']);
     say('host1', `docker swarm update --dispatcher-heartbeat ${period}s`);
     const delay = { kind: 'delay', delayNs: delayMs * 1e6, jitterNs: 0, distribution: 'uniform', correlationPpm: 0 };
-    fault({ from: ['host4'], effect: delay });
+    fault({ from: ['host2'], effect: delay });
     wait(4 * period + 15);
-    expect(say('host1', 'docker node inspect -f {{.Status.State}} host4')).toBe(state);
+    expect(say('host1', 'docker node inspect -f {{.Status.State}} host2')).toBe(state);
   }
 });
 
