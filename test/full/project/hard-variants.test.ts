@@ -19,6 +19,11 @@ const SCENARIO = {
 const OUTSIDE = { outside: { 'api.test': { answers: { '* /*': { body: {} } } } } };
 const api = { image: 'nginx', restart: 'always' };
 
+/** `fetch` would load its library and compile its parser at each start of a program. */
+const GET = `const get = (url) => new Promise((resolve, reject) =>
+  require(url.split(':')[0]).get(url, resolve).on('error', reject))
+  .then(async (each) => (await each.toArray()).join(''))`;
+
 /** A server that runs `start` once, and fails each request for which `answer` throws. */
 const web = (start: string, answer = '', more = {}) => ({
   image: 'node:22',
@@ -28,7 +33,7 @@ const web = (start: string, answer = '', more = {}) => ({
   command: [
     'node',
     '-e',
-    `const get = (url) => fetch(url).then((each) => each.text()); ${start};
+    `${GET}; ${start};
     http.createServer(async (_, out) => {
       try { ${answer}; } catch { out.statusCode = 500; }
       out.end();

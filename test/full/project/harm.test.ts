@@ -93,7 +93,7 @@ test.each(
 test('the page draws the trail, and the file of the cell fails in the same way', async () => {
   const folder = shop('memory');
   const { stdout } = await folder.netreel(
-    'drill --service store --fault kill --record none --parallel 0 --json --html page.html',
+    'drill --service store --fault kill --lasting 3s --within 10s --record none --parallel 0 --json --html page.html',
   );
   const [finding] = JSON.parse(stdout.trim().split('\n').at(-1)!).findings;
   expect(folder.read('page.html')).toMatch(/Without the fault.*port 5000.*With it.*store crashes/s);
