@@ -156,13 +156,20 @@ function addFiles(recipe, root, work) {
 
 /** Links statically, as most images of Go services do. */
 function compileGo(source, target, work) {
-  installConda(join(work, 'go'), 'go-nocgo');
+  const toolchain = join(CACHE, 'go-toolchain');
+  if (!fs.existsSync(toolchain)) {
+    installConda(join(work, 'go'), 'go-nocgo');
+    // Another process may have been faster.
+    if (!fs.existsSync(toolchain)) fs.renameSync(join(work, 'go'), toolchain);
+  }
   run('env', [
+    // The compiler collects its garbage less often.
+    'GOGC=800',
     'CGO_ENABLED=0',
     'GOTOOLCHAIN=local',
     `GOCACHE=${join(CACHE, 'go-cache')}`,
     `GOARCH=${ARCHITECTURE}`,
-    join(work, 'go/bin/go'),
+    join(toolchain, 'bin/go'),
     'build',
     '-trimpath',
     '-o',
