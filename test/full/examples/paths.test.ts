@@ -81,7 +81,9 @@ const PATHS: Readonly<Record<string, (subject: Subject) => Promise<void>>> = {
     expect(await call(['verify', first.run])).toMatchObject({ status: 0 });
   },
   async 'fork'({ first, call }) {
-    const middle = `${Math.ceil(first.virtualNs / 2e6)}ms`;
+    // A step that is added while a workload settles would prolong the measures.
+    const isSettling = first.measures !== undefined && first.checks.some(({ evidence }) => evidence);
+    const middle = isSettling ? '1s' : `${Math.ceil(first.virtualNs / 2e6)}ms`;
     expectSame(outcomeOf(await call(['fork', first.run, '--at', middle, '--add', 'wait: 1ms', '--json'])), first);
   },
   async 'rerun'({ first, call }) {

@@ -20,6 +20,11 @@ const CRASH = [{ fault: { kill: 'db', for: '1s', restore: true } }, wait(3)];
 const HICCUP = { fault: { delay: '1ms', container: 'db', for: '1s' } };
 const inBackground = (line) => ({ host1: `docker exec -d box sh -c '${line}'` });
 
+/** Values show only when they have been moved, every 4 s. */
+const FLUSHES = inBackground(`while sleep 4; do for v in $(${CLI} smembers new); do ${CLI} sadd s1 $v; done; done`);
+const slowSet = (calibrate) => set({ calibrate, add: `${CLI} sadd new $value` });
+
+const SLIP = 'the scenario does not work even alone';
 const LOST = 'lost write';
 /** Two names of one server, of which `db` takes the first write. */
 const GROUP = {
@@ -36,6 +41,11 @@ const CASES: [string, object[], ...string[]][] = [
   ['a step that adds a value', [set(), wait(4), redis('sadd s1 999')], PASSES],
   ['a step that overwrites a register', [register(), wait(4), redis('set s 1')], PASSES],
   ['a step that lowers a counter', [counter, wait(4), redis('decr s')], PASSES],
+  [
+    'a new volume',
+    [set(), wait(4), { host1: `docker rm -f db && docker volume rm data && ${setUp(true)[1]!.host1}` }],
+    PASSES,
+  ],
   ['a key that expires', [register('ex 5')], PASSES],
   ['a key that vanishes after a fault', [register('ex 5'), HICCUP], 'not linearizable'],
   ['a counter that falls by itself', [inBackground(`sleep 7; ${CLI} decr s`), counter], LOST],
@@ -65,11 +75,10 @@ const CASES: [string, object[], ...string[]][] = [
   ],
   ['a short replica, read by itself', [set({ 'final-read': `${CLI} smembers s1 | tail -n 5` })], LOST],
   ['a crash right after the calibration', [set({ calibrate: true }), ...CRASH], PASSES, LOST],
-  [
-    'a slip before a crash',
-    [set({ calibrate: true, read: `${CLI} smembers t` }), ...CRASH],
-    'the scenario does not work even alone',
-  ],
+  ['a slip before a crash', [set({ calibrate: true, read: `${CLI} smembers t` }), ...CRASH], SLIP],
+  ['a read with a limit', [workload({ append: `${CLI} rpush s $value`, read: `${CLI} lrange s 0 9` })], SLIP],
+  ['a crash before a slow store shows anything', [FLUSHES, slowSet(false), wait(2), redis('del new'), ...CRASH], LOST],
+  ['a wait after a slow calibration', [FLUSHES, slowSet(true), wait(1), redis('del new'), ...CRASH], LOST],
   ['a fault that is lifted late', [set(), wait(1), { fault: { freeze: 'db' } }, wait(45), { lift: 'all' }], PASSES],
 ];
 

@@ -87,7 +87,7 @@ describe("the scenario's author", () => {
       [
         ...setUp(true),
         { host1: 'docker exec db redis-cli hset bank 1 50 2 50' },
-        { workload: { name: 'w', for: '4s', recover: '2s', settle: 'acquire' in keys ? undefined : '0s', ...keys } },
+        { workload: { name: 'w', for: '4s', recover: '2s', settle: 'acquire' in keys ? undefined : '2s', ...keys } },
         { wait: '2500ms' },
         { fault: { kill: 'db', for: '500ms', restore: true } },
       ],

@@ -73,7 +73,7 @@ describe('a queue', () => {
   it('blames no loss on the dequeues that waited for its start', async () => {
     const slow = run('db', "redis:7 sh -c 'sleep 12; exec redis-server'");
     const keys = { recover: '15s', failed: 'no such text' };
-    const verdicts = await verdictsOf(BOX, slow, list('jobs', keys), { wait: '17s' }, crash('db'));
+    const verdicts = await verdictsOf(BOX, slow, list('jobs', keys), { wait: '17s' }, crash('db'), { wait: '14s' });
     expect(verdicts).toEqual({ jobs: like(/^✗ lost message/) });
   });
 

@@ -33,8 +33,8 @@ const { set, list, register, counter, bank, queue, lock, transaction } = SOUND;
 /** `shows` is a part of the result. With `needsCalibration`, the clients' work alone cannot reveal the slip. */
 export const SLIPS: Record<string, { keys: object; shows: string; needsCalibration?: true }> = {
   'a read of another key': { keys: { ...set, read: `${CLI} smembers t` }, shows: 'smembers t`, got ``' },
-  'a read of the first value only': { keys: { ...list, read: `${CLI} lrange s 0 0` }, shows: 'took it for [1]' },
-  'numbered rows': { keys: { ...set, read: `${CLI} --no-raw smembers s` }, shows: '1) "1"' },
+  'a read of the first value only': { keys: { ...list, read: `${CLI} lrange s 0 0` }, shows: '1`, and took it for [' },
+  'numbered rows': { keys: { ...set, read: `${CLI} --no-raw smembers s` }, shows: '1) "1' },
   'an error in other words': { keys: { ...set, add: 'echo "$value: Tabelle fehlt"' }, shows: 'Tabelle fehlt' },
   'an error that only a fault brings': {
     keys: { ...set, add: `${set.add} 2>/dev/null || echo not stored` },
@@ -60,6 +60,11 @@ export const SLIPS: Record<string, { keys: object; shows: string; needsCalibrati
   'an append to another list': {
     keys: { ...transaction, transactions: { ...LISTS, append: 'rpush l$key $value' } },
     shows: 'lrange',
+  },
+  "a server's id in place of the value": {
+    keys: { ...list, read: `seq $(${CLI} llen s)` },
+    shows: '[1, 2, 3]',
+    needsCalibration: true,
   },
   'a step of two': {
     keys: { ...counter, increment: `${CLI} incrby s 2` },

@@ -1,7 +1,7 @@
 // Tells a slip of the scenario's author from a fault of the server, by the operations that no fault has disturbed.
 // It knows no error messages: it compares what was acknowledged with what came back.
 
-import { type Anomaly, byKey, describeValue, firstReadOf, isAnsweredRead } from './anomaly.js';
+import { type Anomaly, byKey, describeValue, firstReadOf } from './anomaly.js';
 import { DATA_TYPES, changesOf } from './data-types/all.js';
 import type { Span } from './evidence.js';
 import { type ClientHistory, type ClientOperation, DECLINED, type Exchange } from './history.js';
@@ -11,37 +11,39 @@ import { canonical, itemsOf } from './models.js';
 const DOES_NOT_WORK = 'the scenario does not work even alone';
 const DOUBTFUL = 'doubtful acknowledgement';
 
-/** A read that comes sooner after a change may just have met a lagging replica. */
-const LAG_NS = 1e9;
 /** So many operations show that a pattern is no chance. */
 const SAMPLE_MIN = 3;
 /** These kinds already blame the scenario. */
-const OWN_KINDS = ['unreadable answer', 'nothing succeeded', 'no first read'];
+const OWN_KINDS = ['unreadable answer', 'nothing succeeded'];
 
-/** Whether no fault was in force at any time in the span. */
-type IsCalm = (span: Span) => boolean;
+interface Conditions {
+  /** Whether no fault was in force at any time in the span. */
+  readonly isCalm: (span: Span) => boolean;
+  /** How long a change may take to show. */
+  readonly recoverNs: number;
+}
 
 /** What takes the place of the checker's `anomaly`; undefined if the scenario's operations are not at fault. */
 export function findSlip(
   history: ClientHistory,
   question: HistoryQuestion,
   anomaly: Anomaly | undefined,
-  isCalm: IsCalm,
+  conditions: Conditions,
 ): Anomaly | undefined {
+  const { isCalm } = conditions;
   const { calibration, exchanges = [] } = history;
   if (calibration !== undefined && isCalm({ from: 0, until: calibration.endedAt })) {
     const problem = calibration.problem ?? contradictionOfModel(history, question);
     if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, calibration.exchanges);
   }
+  if (anomaly?.kind === 'no first read') {
+    const answered = exchanges.filter(({ answer }) => answer);
+    const hint = answered.length > 0 ? '. "absent" says what a key without a value answers' : '';
+    return slipOf(anomaly.kind, anomaly.detail + hint, answered);
+  }
   if (anomaly !== undefined && OWN_KINDS.includes(anomaly.kind)) return slipOf(anomaly.kind, anomaly.detail, exchanges);
   const calm = history.operations.filter(({ end }) => isCalm({ from: 0, until: end }));
-  const isProven = calibration !== undefined && calibration.problem === undefined;
-  const problem =
-    anomaly === undefined
-      ? unreadTransactions(history, calm)
-      : isProven
-        ? undefined
-        : misreading(history, calm, isCalm);
+  const problem = anomaly === undefined ? unreadTransactions(history, calm) : misreading(history, calm, conditions);
   if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, exchanges);
   return anomaly && doubtfulAcknowledgement(history, question, calm);
 }
@@ -70,27 +72,53 @@ function unreadTransactions({ operations }: ClientHistory, calm: readonly Client
 }
 
 /** For a history that fails its check. `calm` has the operations before the first fault. */
-function misreading(history: ClientHistory, calm: readonly ClientOperation[], isCalm: IsCalm): string | undefined {
+function misreading(
+  history: ClientHistory,
+  calm: readonly ClientOperation[],
+  conditions: Conditions,
+): string | undefined {
   const { isOpaque, spansKeys, slipOf: own } = DATA_TYPES[history.data];
   if (isOpaque || spansKeys) return undefined;
-  return own ? own(calm, history) : (strayWord(history, calm) ?? unseenChanges(history, calm, isCalm));
-}
-
-/** The clients write only numbers, so a new word in a list is a header, a prompt or a message. */
-function strayWord({ operations }: ClientHistory, calm: readonly ClientOperation[]): string | undefined {
-  const old = new Set(operations.filter(({ phase }) => phase === 'first').flatMap(({ result }) => itemsOf(result)));
-  const word = calm
-    .filter(isAnsweredRead)
-    .flatMap(({ result }) => (Array.isArray(result) ? result : []))
-    .find((item) => typeof item === 'string' && !old.has(canonical(item)));
+  if (own !== undefined) return own(calm, history);
+  const isAllCalm = calm.length === history.operations.length;
   return (
-    word
-    && `a read returned ${describeValue(word)}, which is no value; the key "value" picks the values out of an answer`
+    strayWord(history, calm) ?? unseenChanges(history, calm, conditions) ?? (isAllCalm ? pagedRead(history) : undefined)
   );
 }
 
-/** No read has ever shown a change, or more than one, although some came long enough after them. */
-function unseenChanges(history: ClientHistory, calm: readonly ClientOperation[], isCalm: IsCalm): string | undefined {
+/** Reads that stop at a fixed number of the oldest or the newest values, as with a limit or with pages. */
+function pagedRead(history: ClientHistory): string | undefined {
+  const keys = keysOf(history, history.operations);
+  const most = Math.max(...keys.map(mostShownOf));
+  const isPaged = ({ acknowledged, reads }: KeyOperations): boolean => {
+    const shown = new Set(itemsOf(reads.at(-1)?.result));
+    const kept = acknowledged.filter(({ value }) => shown.has(canonical(value)));
+    const lost = acknowledged.filter(({ value }) => !shown.has(canonical(value)));
+    if (kept.length < SAMPLE_MIN || kept.length < most || lost.length < SAMPLE_MIN) return false;
+    return kept.every(({ start }) => start <= lost[0]!.end) || lost.every(({ start }) => start <= kept[0]!.end);
+  };
+  return keys.some(isPaged)
+    ? `no read returned more than ${most} values; it must return all, without a limit or pages`
+    : undefined;
+}
+
+/** The clients write only numbers, so a new word in a list or from a queue is a header, a prompt or a message. */
+function strayWord({ operations }: ClientHistory, calm: readonly ClientOperation[]): string | undefined {
+  const old = new Set(operations.filter(({ phase }) => phase === 'first').flatMap(({ result }) => itemsOf(result)));
+  const word = calm
+    .flatMap(({ type, result }) => (Array.isArray(result) ? result : type === 'dequeue' ? [result] : []))
+    .find((item) => typeof item === 'string' && !old.has(canonical(item)));
+  return (
+    word && `an answer had ${describeValue(word)}, which is no value; the key "value" picks the values out of an answer`
+  );
+}
+
+/** No read has ever shown a change, or more than one, although they were given `recover` to show. */
+function unseenChanges(
+  history: ClientHistory,
+  calm: readonly ClientOperation[],
+  { isCalm, recoverNs }: Conditions,
+): string | undefined {
   const keys = keysOf(history, history.operations);
   const most = Math.max(...keys.map(mostShownOf));
   const grows = DATA_TYPES[history.data].lags !== undefined;
@@ -101,7 +129,7 @@ function unseenChanges(history: ClientHistory, calm: readonly ClientOperation[],
       const read = reads.find(({ start }) => start >= end + lagNs);
       return read !== undefined && isCalm({ from: acknowledged[place]!.start, until: read.end });
     });
-  if (!keysOf(history, calm).some((key) => hadToShow(key, 0)) || !keys.some((key) => hadToShow(key, LAG_NS)))
+  if (!keysOf(history, calm).some((key) => hadToShow(key, 0)) || !keys.some((key) => hadToShow(key, recoverNs)))
     return undefined;
   return `no read has shown ${most === 0 ? 'any' : 'more than one'} of the acknowledged changes, even without a fault`;
 }

@@ -18,8 +18,8 @@ type Span = readonly [SimTime, SimTime];
 export function faultSpanOf(results: readonly StepResult[]): FaultSpan {
   const wait = longestWait(results);
   const load = longest(
-    results.flatMap(({ step, startedAt }): Span[] =>
-      step.kind === 'command' && step.workload !== undefined ? [[startedAt, startedAt + step.workload.lastsNs]] : [],
+    results.flatMap(({ step, startedAt, calibratedAt: from = startedAt }): Span[] =>
+      step.kind === 'command' && step.workload !== undefined ? [[from, from + step.workload.lastsNs]] : [],
     ),
   );
   const foreground = results.filter(

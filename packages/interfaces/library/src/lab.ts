@@ -122,7 +122,7 @@ export class Lab implements AsyncDisposable {
 
   /** Lets virtual time pass. */
   async wait(time: Duration): Promise<void> {
-    await this.workloads.during(this.pass(nanosecondsOf('wait', time)));
+    await this.workloads.wait(nanosecondsOf('wait', time));
   }
 
   /** Injects a fault; it is active on all nodes when the promise resolves. Throws for an invalid key or value. */

@@ -8,7 +8,7 @@ steps:
   - host1: docker run -d --name web -p 80:80 nginx
   - host1: docker run -d example/unknown
   - host1: docker run -d --name db redis:7
-  - workload: { name: orders, from: db, for: 200ms, clients: 1, settle: 1s, calibrate: true, add: redis-cli sadd s $value, read: redis-cli smembers s }
+  - workload: { name: orders, from: db, for: 200ms, clients: 1, settle: 1s, recover: 0s, calibrate: true, add: redis-cli sadd s $value, read: redis-cli smembers s }
   - { host1: iperf3 -s -1, background: true }
   - workload: { name: visitors, from: host2, to: "http://host1/", rate: 3/s, for: 1s }
   - fault: { delay: 10ms, for: 500ms }

@@ -51,7 +51,8 @@ export class Excuses {
     const span = { from: before.start, until: after.end };
     const commands = this.circumstances.commands.filter((command) => meet(command, span));
     const removal = commands.find(({ line, isInjected }) => !isInjected && removesVolume(line));
-    if (removal !== undefined) return `${removal.label} removed a volume`;
+    // Data that has come back in part was meant to survive the removal, as by a backup.
+    if (removal !== undefined && key.latestBefore(Infinity).every(isEmpty)) return `${removal.label} removed a volume`;
     if (!this.isDisturbed({ from: 0, until: after.end })) {
       if (commands.length > 0) return changedBy(commands);
       return hasExpired(key, after) ? 'the data expired without any fault' : undefined;

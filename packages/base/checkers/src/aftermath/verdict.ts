@@ -46,7 +46,10 @@ export function judgeWorkload(
         anomaly: judgeClientHistory(recorded, question),
         earlyEnds: recorded.isInterrupted ? [CLIENTS_ENDED.reason] : [],
       };
-  const slip = findSlip(verdict.history, question, verdict.anomaly, (span) => excuses.isCalm(span));
+  const slip = findSlip(verdict.history, question, verdict.anomaly, {
+    isCalm: (span) => excuses.isCalm(span),
+    recoverNs: circumstances.source.recoverNs,
+  });
   return slip === undefined ? verdict : { ...verdict, anomaly: slip };
 }
 

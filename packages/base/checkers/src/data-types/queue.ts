@@ -21,7 +21,7 @@ export const queue: DataType<'enqueue' | 'dequeue', 'at-least-once' | 'exactly-o
   resultOf: (value) => (Array.isArray(value) && value.length <= 1 ? (value[0] ?? null) : value),
   contentOf: () => '',
   summary({ operations }) {
-    const queues = deliveriesOf(operations);
+    const queues = deliveriesOf(operations.filter(({ phase }) => phase !== 'calibration'));
     const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
     const delivered = sum(queues.map((each) => each.delivered.size));
     const repeated = sum(queues.map((each) => repeatsOf(each.delivered).length));

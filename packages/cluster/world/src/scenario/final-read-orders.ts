@@ -69,9 +69,9 @@ export class FinalReadOrders {
     return orderOf('FinalReadsDeferred', workload, workload.startedAt);
   }
 
-  /** A fault does not start before this time, which is NEVER while a workload calibrates its clients. */
+  /** A fault, or a wait that may time one, starts no sooner. NEVER while a workload calibrates its clients. */
   earliestStartOf(step: Step): SimTime {
-    if (this.calibrating.length === 0 || !isFault(step)) return 0;
+    if (this.calibrating.length === 0 || !(step.kind === 'wait' || isFault(step))) return 0;
     const latest = Math.max(...this.calibrating.map(({ calibratedAt = NEVER }) => calibratedAt));
     return Math.min(NEVER, latest + Underlay.of(this.scenario.lab).lookaheadNs);
   }

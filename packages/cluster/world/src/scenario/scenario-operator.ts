@@ -375,6 +375,7 @@ export class ScenarioOperator implements Operator {
     const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
     this.isCutShort ||= failsSetUp;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
+      ...(step.workload?.calibrates && { calibratedAt: running.calibratedAt }),
       ...(readAt !== undefined && { readAt }), ...ofWorkload, ...(failsSetUp && { failsSetUp }) });
   }
 

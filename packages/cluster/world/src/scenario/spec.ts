@@ -73,7 +73,7 @@ export interface Workload {
   readonly checksReadBack?: true;
   /** Set if its final reads wait for the scenario's last step: how long they may then take. */
   readonly finalReadsNs?: number;
-  /** It proves its operations before its work, and later faults wait for that. */
+  /** It proves its operations before its work, and later faults and waits wait for that. */
   readonly calibrates?: true;
   /** Set for a workload with operations. */
   readonly source?: DataSource;
@@ -261,6 +261,8 @@ export interface StepResult {
   readonly complaints: readonly string[];
   /** Of a checked workload: when it had first read its data after the work. All later time is its checker's. */
   readonly readAt?: SimTime;
+  /** Of a workload that calibrates its clients: when its work began. */
+  readonly calibratedAt?: SimTime;
   /** Of a checked workload: when containers ended that their restart policies started again. */
   readonly crashes?: readonly SimTime[];
   /** Of a checked workload: when each fault rule with a count had ended, by its id. */

@@ -110,8 +110,7 @@ export class Workloads {
     if (readers.length > 0) await this.readNow(readers);
     const command = { line, label: 'a command of the test', from: this.now, until: NEVER };
     happenings.commands.push(command);
-    const result = await this.during(type());
-    command.until = this.now;
+    const result = await this.during(type()).finally(() => (command.until = this.now));
     for (const each of this.all) each.mayHaveChanged = true;
     const witnesses = disturbed();
     if (witnesses.length > 0) await this.readNow(witnesses);
@@ -146,8 +145,14 @@ export class Workloads {
     return areOver() ? undefined : this.lab.driver.waitUntil(areOver, this.lab.limitNs);
   }
 
+  /** A wait of the test may time a fault, so it begins with the clients' work. */
+  wait(ns: number): Promise<void> {
+    if (insideOperation.getStore()) return this.lab.pass(ns);
+    return this.during(this.calibrations()?.then(() => this.lab.pass(ns)) ?? this.lab.pass(ns));
+  }
+
   /** Counts a wait or a command of the test as open until it has ended. */
-  async during<T>(call: Promise<T>): Promise<T> {
+  private async during<T>(call: Promise<T>): Promise<T> {
     this.openCalls++;
     try {
       return await call;

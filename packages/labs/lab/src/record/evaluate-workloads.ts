@@ -69,7 +69,9 @@ function anomalyWithoutHistory(result: StepResult | undefined): Anomaly | undefi
   const readBacks = (load?.checkpoints ?? [load]).flatMap((each) => each?.readBack ?? []);
   if (readBacks.length > 0) return readBacks.map(judgeReadBack).find((each) => each !== undefined);
   const why =
-    result === undefined || result.exit < 0 ? 'did not come to their end' : `ended with exit status ${result.exit}`;
+    result === undefined || result.exit < 0
+      ? 'did not come to their end'
+      : `ended with exit status ${result.exit}; their container and its host must outlast their work`;
   return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
 }
 

@@ -31,8 +31,12 @@ function judge(result: StepResult, results: readonly StepResult[], firstAddedInd
     source,
     faults: faultSpansOf(history, results).map(({ from, until, isBrief }) => ({ from, until: isBrief ? from : until })),
     crashes: result.crashes ?? [],
+    // A later workload without a check may write, as a command does.
     commands: others
-      .filter(({ step }) => step.workload === undefined)
+      .filter(
+        ({ step: { workload }, startedAt }) =>
+          !workload || (!workload.check && startedAt > (result.readAt ?? Infinity)),
+      )
       .map(({ step, index, startedAt, endedAt }) => {
         const isInjected = index >= firstAddedIndex;
         const label = isInjected ? 'a command under meanwhile' : `step ${index + 1}`;

@@ -6,9 +6,11 @@ import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js
 
 /** Values stay below 16 digits, so that answers are read as exact numbers. */
 const VALUE_MAX = 1e14;
+/** Values from 1 would equal a server's own ids, so that a read of the wrong field would pass its calibration. */
+const VALUE_OFFSET = 100;
 
 export class OperationGenerator {
-  private lastValue = 0;
+  private lastValue: number;
   private drawn = 0;
   /** By key: the value that a client last wrote or read, which the next `cas` expects. */
   private readonly seen = new Map<string | undefined, Json>();
@@ -16,6 +18,7 @@ export class OperationGenerator {
   private readonly withValue: ReadonlySet<OperationPlan>;
 
   constructor(private readonly plan: ClientsPlan) {
+    this.lastValue = plan.calibrates ? VALUE_OFFSET : 0;
     this.withValue = new Set(plan.operations.filter((each) => usesPlaceholder(each, 'value')));
   }
 

@@ -102,6 +102,8 @@ export class DrillScript {
         {
           ...withContentKeys(given, timing, this.isUpgrade),
           ...(timing.readBackNs && this.logsInAnew(given) && newLogin),
+          // A drill times its faults from the workload's start, so a slow calibration would take the work's place.
+          ...(hasOperations(given) && { calibrate: false }),
         },
         timing.finalReadNs,
       );
