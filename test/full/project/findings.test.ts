@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path';
 import { explanationLines, tableLines } from '../../../packages/interfaces/cli/src/report/drill/terminal.js';
 import { temporaryFolder } from '../../support/command.js';
 import { exampleOf } from '../../support/drill/examples.js';
+import { expectAsSaved } from '../../support/drill/saved-drills.js';
 import { itInRelease } from '../../support/extent.js';
 import { drillFolder as drill } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
@@ -127,7 +128,7 @@ test('a remedy names what it uncovers', async () => {
   ]);
 });
 
-test('a failure that no rule knows has evidence and no remedy', async () => {
+itInRelease('a failure that no rule knows has the facts that are saved of it', async () => {
   const command = [
     'sh',
     '-c',
@@ -135,10 +136,9 @@ test('a failure that no rule knows has evidence and no remedy', async () => {
       + 'echo error: giving up; sleep 1d',
   ];
   const services = { web: { image: 'busybox', ports: ['8080:80'], command } };
-  const { findings } = await drill(projectOf({ services }), { faults: ['disk'] });
-  expect(findings).toMatchObject([{ rule: 'unexplained', location: undefined }]);
-  expect(findings[0]!.evidence).toContain('shop-web-1 logs: error: giving up');
-  expect(findings[0]).not.toHaveProperty('remedy');
+  const report = await drill(projectOf({ services }), { faults: ['disk'] });
+  expectAsSaved('findings/unexplained', report);
+  expect(report.findings[0]!.evidence).toContain('shop-web-1 logs: error: giving up');
 });
 
 test('failing DNS meets a client that keeps its connection', async () => {

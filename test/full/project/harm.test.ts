@@ -104,7 +104,7 @@ test('the page draws the trail, and the file of the cell fails in the same way',
   );
 });
 
-test('the draft of a failed upload beside its name is no second write', async () => {
+itInRelease('the draft of a failed upload beside its name is no second write', async () => {
   const program = `http.createServer(({ method, url }, out) => {
     if (method === 'GET') return out.end(fs.readdirSync('.').join(' '));
     fs.writeFileSync('.' + url, '');

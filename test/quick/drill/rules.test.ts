@@ -2,6 +2,7 @@
 
 import { type CellFacts, RULES, findingsOf, hasFailed, judgeVariant, supersedes } from '@netreel/drill';
 import { EXAMPLE_IDS, exampleOf, savedFacts } from '../../support/drill/examples.js';
+import { judgeSaved } from '../../support/drill/saved-drills.js';
 
 const rulesOf = (facts: CellFacts) => judgeVariant(facts).causes.map(({ rule }) => rule);
 const failedFacts = (id: string) => savedFacts(id).failing.find((facts) => rulesOf(facts).includes(id))!;
@@ -35,6 +36,14 @@ it('every rule has a pair of projects, and supersedes only other rules', () => {
   expect(RULES.map(({ id }) => id)).toEqual(EXAMPLE_IDS);
   expect(EXAMPLE_IDS).toEqual(expect.arrayContaining(RULES.flatMap((each) => each.supersedes ?? [])));
   expect(EXAMPLE_IDS.filter((id) => supersedes(id, id))).toEqual([]);
+});
+
+it('a failure that no rule knows has evidence and no remedy', () => {
+  const { findings } = judgeSaved('findings/unexplained');
+  expect(findings).toMatchObject([{ rule: 'unexplained' }]);
+  expect(findings[0]!.evidence).toContain('shop-web-1 logs: error: giving up');
+  expect(findings[0]!.location).toBeUndefined();
+  expect(findings[0]).not.toHaveProperty('remedy');
 });
 
 describe.each(EXAMPLE_IDS)('%s', (rule) => {
