@@ -98,6 +98,11 @@ describe("the scenario's author", () => {
     expect(await verdictWith(keys, 4)).toBe(PASSES);
   });
 
+  it('is asked about a limit, if reads lack even the writes after the fault', async () => {
+    const verdict = await verdictWith({ ...SOUND.list, read: 'redis-cli -h db lrange s 0 9' }, 4);
+    expect(verdict).toContain('Check the read first: no read returned more than 10 values');
+  });
+
   it.each(Object.entries(SLIPS))('is told of %s', async (_, { keys, shows, needsCalibration }) => {
     for (const defaults of needsCalibration ? [4] : [3, 4]) {
       const verdict = await verdictWith(keys, defaults);

@@ -45,7 +45,13 @@ export function findSlip(
   const calm = history.operations.filter(({ end }) => isCalm({ from: 0, until: end }));
   const problem = anomaly === undefined ? unreadTransactions(history, calm) : misreading(history, calm, conditions);
   if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, exchanges);
-  return anomaly && doubtfulAcknowledgement(history, question, calm);
+  return anomaly && (doubtfulAcknowledgement(history, question, calm) ?? withHintOfPages(anomaly, history, conditions));
+}
+
+/** After a fault, reads that lack even the latest changes may be paged, or the server may have stopped storing. */
+function withHintOfPages(anomaly: Anomaly, history: ClientHistory, { isCalm }: Conditions): Anomaly | undefined {
+  const paged = anomaly.lost && isCalm({ from: anomaly.lost.until, until: Infinity }) && pagedRead(history);
+  return paged ? { ...anomaly, detail: `${anomaly.detail}. Check the read first: ${paged}` } : undefined;
 }
 
 function slipOf(kind: string, problem: string, exchanges: readonly Exchange[]): Anomaly {

@@ -43,7 +43,7 @@ export const lock: DataType<'acquire' | 'release', 'mutual-exclusion'> = {
 
 function useOf({ operations, leaseNs }: ClientHistory): { contended: number; handovers: number } {
   const use = { contended: 0, handovers: 0 };
-  for (const ofLock of byKey(operations)) {
+  for (const ofLock of byKey(operations.filter(({ phase }) => phase === undefined))) {
     const holds = holdsOf(ofLock, leaseNs);
     use.contended += contendedOf(holds, ofLock);
     use.handovers += holds

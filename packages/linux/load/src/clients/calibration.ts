@@ -142,7 +142,11 @@ class Calibration {
           },
       ),
     );
-    return problems.find((each) => each !== undefined) ?? this.check(this.done);
+    const overlap = this.check(this.done);
+    return (
+      problems.find((each) => each !== undefined)
+      ?? (overlap && `${overlap}; "ok" or "declined" must tell a refusal, and the lock must outlast "hold"`)
+    );
   }
 
   private *hold(runtime: ClientRuntime, client: number, release: OperationPlan): Operation<Problem> {

@@ -21,10 +21,13 @@ export class Exchanges {
   constructor(private readonly plan: ClientsPlan) {}
 
   note(...sample: Sample): void {
-    const [{ type }, { client }, reply] = sample;
+    const [{ type }, { client }, reply, { result }] = sample;
     // A transaction's reads and the plain ones of client 0 may fare differently.
     const name = this.plan.data === 'transactions' && client === 0 ? `plain ${type}` : type;
-    if (!('reason' in reply) || !this.latest.has(name)) this.latest.set(name, sample);
+    // A drain always ends with an empty queue, which says less than a message does.
+    const isTelling = !('reason' in reply) && !(type === 'dequeue' && result === null);
+    const [, , earlier] = this.latest.get(name) ?? [];
+    if (isTelling || earlier === undefined || 'reason' in earlier) this.latest.set(name, sample);
   }
 
   /** The changes come first. */
@@ -77,6 +80,7 @@ function readingOf({ outcome, result, reason }: Completion): string {
 function oneLine(text: string): string {
   const line = text
     .trim()
+    .replaceAll('\r', '\\r')
     .replaceAll('\n', '\\n')
     .replace(/\p{Cc}/gu, ' ');
   return line.length > TEXT_LENGTH_MAX ? `${line.slice(0, TEXT_LENGTH_MAX)}…` : line;

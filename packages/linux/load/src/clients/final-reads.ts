@@ -95,8 +95,9 @@ export class FinalReads implements LastReads {
       const passAt = runtime.now();
       const hasChanged = yield* this.pass(this.audit.keys);
       if (hasChanged) changedAt = runtime.now();
-      if ((hasChanged || isAsked) && this.hasCaughtUp()) report();
       const [isWhole, isAnswering] = [this.isWhole(), this.unanswered.size === 0];
+      const isLastPass = isWhole && settleNs === 0;
+      if (this.hasCaughtUp() && (hasChanged || isAsked) && !isLastPass) report();
       // A late mishap gets as long to pass as an early one.
       const recoverUntil = isAnswering ? Math.min(wholeAt + plan.recoverNs, limit) : answeredAt + plan.recoverNs;
       if (!isWhole && runtime.now() < recoverUntil) yield* this.pause(recoverUntil - plan.recoverNs, recoverUntil);
