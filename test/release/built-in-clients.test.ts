@@ -126,17 +126,18 @@ it.each([
       ...hosts.map((host, place) => ({
         [host]:
           `docker run -d --name n${place + 1} --network host -v data:/data -v /nats.conf:/nats.conf `
-          + `--entrypoint nats-server test/nats-2.10 -n ${host} -c /nats.conf`,
+          + `-m 256m --entrypoint nats-server test/nats-2.10 -n ${host} -c /nats.conf`,
       })),
       { wait: '5s' },
       { workload: workloadOf('nats://$target', { to: hosts, for: '6s', rate: '10/s', recover: '10s', settle: '2s' }) },
       { wait: '4s' },
       { fault: { restart: 'n1', for: '2s' } },
       { wait: '4s' },
-      { fault: { kill: 'n1', bitflip: 'n1', path, bits: 3, restore: true, for: '1s' } },
+      { fault: { kill: 'n1', bitflip: 'n1', path, bits: 1, restore: true, for: '1s' } },
     ];
     const file = join(folder, 'nats.yaml');
-    writeFileSync(file, JSON.stringify({ hosts: 3, images: 'real', files, steps }));
+    // With this seed the server survives the damage, and drops messages.
+    writeFileSync(file, JSON.stringify({ seed: 2, hosts: 3, images: 'real', files, steps }));
     const environment = { NETREEL_IMAGE_STORE: await testImageStore('nats-2.10') };
     expect((await netreel(['run', file], { home: join(folder, 'home'), environment })).stdout).toMatch(verdict);
   },

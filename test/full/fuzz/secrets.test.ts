@@ -1,6 +1,6 @@
 // No report shows a password, however it is quoted and wherever the scenario has it.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { gunzipSync } from 'node:zlib';
@@ -66,6 +66,7 @@ const COMMANDS = [
 
 it.each(seeds(IS_EXHAUSTIVE ? 10 : 1))('no output has a password of seed %d', async (seed) => {
   writeScenario(seed);
+  for (const name of ['masked.reel', 'out.json']) rmSync(join(folder, name), { force: true });
   const outputs = new Map<string, string>();
   for (const command of COMMANDS) {
     const words = command.split(' ');
