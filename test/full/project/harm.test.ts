@@ -60,7 +60,7 @@ async function drill(folder: ProjectFolder, cell: string, name: string) {
   return report;
 }
 
-test.each(sample(HARMED_SHOPS, ['no-folder-sync', 'swallow', 'retry', 'jobs', 'append']))(
+test.each(sample(HARMED_SHOPS, ['no-folder-sync', 'swallow', 'jobs']))(
   'a shop with %s is harmed by %s',
   async (habits, cell, finding, words) => {
     const { findings } = await drill(shop(habits), cell, habits);

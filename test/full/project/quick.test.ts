@@ -34,7 +34,7 @@ function shop(habits: string, web = {}) {
     restart: 'always',
     init: true,
     command: `node /app/shop.cjs ${role}`,
-    environment: { HABITS: habits },
+    environment: { HABITS: `${habits} plain-http` },
     volumes: ['./app:/app:ro', ...volumes],
   });
   return project(

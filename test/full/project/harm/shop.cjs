@@ -59,8 +59,18 @@ function store() {
   });
 }
 
+/** Stands in for `fetch`, which loads its library and compiles its parser at each start of a program. */
+async function plainFetch(url, { body, ...options }) {
+  const answer = await new Promise((resolve, reject) =>
+    http.request(url, options, resolve).on('error', reject).end(body),
+  );
+  const text = await textOf(answer);
+  return { ok: answer.statusCode < 300, json: () => JSON.parse(text) };
+}
+
 async function ask(path, body = '') {
-  const answer = await fetch(`http://store:5000${path}`, { method: 'POST', body, signal: AbortSignal.timeout(400) });
+  const send = has('plain-http') ? plainFetch : fetch;
+  const answer = await send(`http://store:5000${path}`, { method: 'POST', body, signal: AbortSignal.timeout(400) });
   if (!answer.ok) throw new Error('refused');
   return answer.json();
 }
