@@ -5,6 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { hostInputs, lineWith, serviceNamesOf } from '@netreel/host';
 import { traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
+import { ReportRedaction } from '@netreel/share';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
 import { Driver, type StageMaker } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
@@ -260,9 +261,10 @@ export class Lab implements AsyncDisposable {
     if (failure !== undefined) throw failure;
   }
 
-  private failureOf({ check, anomaly, since }: WorkloadResult): CheckFailed {
+  private failureOf({ check, anomaly, since, plan }: WorkloadResult): CheckFailed {
     const complaint = [`${anomaly!.kind}: ${anomaly!.detail}`, ...anomalyLines(anomaly!)].join('\n    ');
-    return this.noted(new CheckFailed(check, complaint, this.place(since)));
+    const redaction = new ReportRedaction({ lab: this.planned.lab, commands: [plan] });
+    return this.noted(new CheckFailed(check, redaction.mask(complaint), this.place(since)));
   }
 
   private async type(node: number, line: string, within: Duration | undefined): Promise<Result> {

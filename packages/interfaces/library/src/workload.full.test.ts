@@ -66,6 +66,16 @@ describe('Lab.workload', () => {
     expect((failure as Error).message).toMatch(/^no-lost-writes of orders: lost write: .*\n.* client \d +add \d+\n/);
   });
 
+  it('masks the password of a line that its failure quotes', async () => {
+    const { lab } = await labWithRedis('');
+    const add = "DB_PASSWORD='Xk4madeUp77' redis-cli sadd s $value";
+    const keys = { from: 'host1/db', for: 1_000, recover: 0, settle: 0, calibrate: true };
+    const failure = String(await lab.workload({ ...keys, add, read: 'redis-cli smembers t' }).catch(String));
+    await lab.end();
+    expect(failure).toContain('Sent `DB_PASSWORD=');
+    expect(failure).not.toContain('madeUp');
+  });
+
   it('checks a queue and a lock of functions', async () => {
     const lab = await startLab({ hosts: 1 });
     const messages: number[] = [];

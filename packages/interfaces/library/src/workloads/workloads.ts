@@ -29,6 +29,8 @@ import {
 export interface WorkloadResult {
   readonly check: string;
   readonly since: SimTime;
+  /** As JSON. An anomaly may quote its lines, with their passwords. */
+  readonly plan: string;
   readonly anomaly: Anomaly | undefined;
   readonly history: readonly HistoryOperation[];
 }
@@ -242,6 +244,7 @@ export class Workloads {
     return {
       check: `${workload.question.check} of ${workload.clients.plan.name}`,
       since: workload.startedAt,
+      plan: JSON.stringify(workload.clients.plan),
       anomaly,
       history: (history?.operations ?? []).map((each) => ({
         ...each,
