@@ -89,6 +89,8 @@ export interface ClientHistory {
   /** The workload's name. */
   readonly name: string;
   readonly keys: readonly string[];
+  /** A fault has added clients. */
+  readonly hasSurged?: true;
   readonly roundNs: number;
   readonly timeoutNs: number;
   /** How long a client trusts a lock, from the start of its acquire. */

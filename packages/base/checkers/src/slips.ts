@@ -42,6 +42,9 @@ export function findSlip(
     return slipOf(anomaly.kind, anomaly.detail + hint, answered);
   }
   if (anomaly !== undefined && OWN_KINDS.includes(anomaly.kind)) return slipOf(anomaly.kind, anomaly.detail, exchanges);
+  // A read with a limit may suffice for the workload's own values, and not for those of a surge.
+  const paged = anomaly && history.hasSurged && pagedRead(history);
+  if (paged) return slipOf('undecided', `after a surge, ${paged}`, []);
   const calm = history.operations.filter(({ end }) => isCalm({ from: 0, until: end }));
   const problem = anomaly === undefined ? unreadTransactions(history, calm) : misreading(history, calm, conditions);
   if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, exchanges);

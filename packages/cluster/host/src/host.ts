@@ -119,6 +119,7 @@ export class HostNode implements Behaviour {
       this.dockerd.plugins.faultsChanged();
     });
     this.faults.onChanged = this.uplink.shortcuts.onObstaclesChanged = () => this.calm.trouble();
+    this.faults.onAdded = (rule) => this.workloads.addLoad(rule);
     this.swarm = this.swarmSide(life);
     this.gossip = this.gossipOf(life);
     this.calm.onTrouble = () => this.gossip.troubled();

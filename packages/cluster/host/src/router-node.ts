@@ -84,6 +84,7 @@ export class RouterNode implements Behaviour {
     // The router runs no guests of users, but its workloads speak TLS.
     const libraries = runtimes.flatMap(({ tls }) => (tls === undefined ? [] : [{ tls, programFor: () => undefined }]));
     this.workloads = new NodeWorkloads(machine, this.faults.rules);
+    this.faults.onAdded = (rule) => this.workloads.addLoad(rule);
     const port = processPort(machine, this.kernel, undefined, undefined, undefined, undefined, this.workloads);
     this.processes = new Processes(port, catalogueOf(catalogue, libraries));
     this.outside = new OutsideConnections(this.kernel, tellOutside);

@@ -1,12 +1,14 @@
 // Connects the checked workloads of a node with the scenario, whose end their final reads wait for, and whose
-// faults ask for the leaders of their groups.
+// faults ask for the leaders of their groups or add load.
 
 import type { EngineTables } from '@netreel/engine';
-import type { ReadOrder, WorkloadLink } from '@netreel/process';
+import type { LoadListener, ReadOrder, WorkloadLink } from '@netreel/process';
 import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
 import { containersEvenIfStopped } from './fault/named.js';
+import type { FaultRule } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
+import { describeTarget, targetsOf } from './fault/targets.js';
 import { addressOfHost } from './host-names.js';
 import { hostEvents, hostInputs } from './records.js';
 
@@ -16,6 +18,8 @@ export class NodeWorkloads implements WorkloadLink {
   private readonly readers = new Map<string, ((order: ReadOrder) => void) | undefined>();
   /** By group: asks its clients for the leader. */
   private readonly leaders = new Map<string, () => string | undefined>();
+  /** By the name of each workload whose clients are at work. */
+  private readonly loadListeners = new Map<string, LoadListener>();
 
   constructor(
     private readonly machine: Machine,
@@ -44,6 +48,23 @@ export class NodeWorkloads implements WorkloadLink {
     if (!this.readers.has(workload)) return false;
     this.readers.set(workload, onOrder);
     return true;
+  }
+
+  followLoad(workload: string, listener: LoadListener): () => void {
+    this.loadListeners.set(workload, listener);
+    for (const rule of this.faults.values()) {
+      if ('workload' in rule.effect && rule.effect.workload === workload) this.addLoad(rule);
+    }
+    return () => this.loadListeners.delete(workload);
+  }
+
+  /** Passes a rule on to the workload that it names, if that is at work on this node. */
+  addLoad(rule: FaultRule): void {
+    const { id, effect } = rule;
+    if (!('workload' in effect) || !this.loadListeners.has(effect.workload)) return;
+    const target = describeTarget(targetsOf(rule)[0]!);
+    this.machine.emit(recordOf(hostEvents, { type: 'FaultTargetFound', rule: id, target }));
+    this.loadListeners.get(effect.workload)!(effect, () => this.faults.get(id) === rule);
   }
 
   keepInterim(workload: string, history: string): void {

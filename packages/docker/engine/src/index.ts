@@ -108,3 +108,4 @@ export { volumeTree } from './volume/volume.js';
 export { SettingProblem, readDaemonSettings, refusedSetting, swarmObstacle } from './daemon/settings.js';
 export { allocatedConfig } from './ipam/allocated.js';
 export { reservationOwner } from './ipam/reservations.js';
+export { isOfRealImage } from './image/real.js';

@@ -64,6 +64,8 @@ export interface WorkloadOptions {
   readonly read?: WorkloadOperation;
   /** Takes the place of `read` after the work, and returns the data of the target's own replica. */
   readonly finalRead?: WorkloadOperation;
+  /** Operations that must keep the data, such as a vacuum. They run in the lab, and cannot be functions. */
+  readonly maintenance?: readonly WorkloadOperation[];
   /** One client proves the operations before the work, and faults wait for that. True by default with `defaults: 4`. */
   readonly calibrate?: boolean;
   /** The targets are the members of one replicated server, so that a fault can name `NAME:leader`. */

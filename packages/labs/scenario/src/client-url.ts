@@ -14,8 +14,9 @@ interface ClientUrl {
 }
 
 const ALIASES = new Map(Object.entries({ postgresql: 'postgres', mariadb: 'mysql', valkey: 'redis', zk: 'zookeeper' }));
-/** JDBC and SQLAlchemy add to the scheme. A password may have any character. */
-const URL_PARTS = /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:([^:/?]*)(?::(.*))?@)?([^\s/@?]+)(?:\/([^?]*))?(?:\?(.*))?$/;
+/** JDBC and SQLAlchemy add to the scheme. A password, and a user who has one, may have any character. */
+const URL_PARTS =
+  /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:([^:]*(?=:)|[^:/?]*)(?::(.*))?@)?([^\s/@?]+)(?:\/([^?]*))?(?:\?(.*))?$/;
 const TLS_PARAMETER = /^(ssl-?mode|ssl|tls|usessl|requiressl)$/i;
 const WITHOUT_TLS = /^(disabled?|allow|prefer(red)?|false|0)$/i;
 const NO_TLS = "the built-in clients speak no TLS; use the server's own client program as session";
@@ -62,7 +63,7 @@ export function databaseLoginOf(text: string): DatabaseLogin | string {
 }
 
 /** A text says what is wrong. The login is not percent-encoded. */
-export function builtInClientOf(type: string, text: string): ProtocolOperation | string {
+export function builtInClientOf(type: string, text: string, command?: string): ProtocolOperation | string {
   const url = partsOf(text);
   if (url !== undefined && url.scheme in USUAL_USERS) return 'the URL of a database belongs to session or transactions';
   if (url !== undefined && demandsTls(url)) return NO_TLS;
@@ -70,7 +71,7 @@ export function builtInClientOf(type: string, text: string): ProtocolOperation |
     return 'expected a URL of amqp, nats, redis or zookeeper, such as nats://$target';
   const scheme = url.scheme as ProtocolOperation['scheme'];
   const types = CLIENT_OPERATIONS[scheme];
-  if (!types.includes(type)) return `the client for ${scheme} has only ${types.join(', ')}`;
+  if (command === undefined && !types.includes(type)) return `the client for ${scheme} has only ${types.join(', ')}`;
   // A login without a colon is a token of NATS, or the password of Redis.
   const [user, password] =
     url.password === undefined && scheme !== 'amqp' ? ['', url.user] : [url.user, url.password ?? ''];
@@ -89,6 +90,7 @@ export function builtInClientOf(type: string, text: string): ProtocolOperation |
     password,
     address: url.address,
     path,
+    ...(command !== undefined && { command }),
     ...(own.length > 0 && { options: Object.fromEntries(own) }),
     ...ignoredOf(url, ['queue', 'type']),
   };

@@ -5,6 +5,7 @@ import {
   CONCURRENCY_MAX,
   type ClientsPlan,
   FINAL_READ,
+  MAINTENANCE,
   type OperationPlan,
   type Transport,
   usesPlaceholder,
@@ -24,6 +25,7 @@ import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { clientSessionShape } from './client-session-shape.js';
 import { groupShape } from './group-shape.js';
+import { maintenanceOf, maintenanceShape } from './maintenance-shape.js';
 import { type GivenOperation, type WrittenOperation, operationShape, transportOf } from './operation-shape.js';
 import { checkPair, holdKeys, holdOf } from './paired-operations.js';
 import { patterns } from './request-shape.js';
@@ -49,6 +51,9 @@ export const clientsKeys = {
     Object.entries(CHANGES).map(([name, { description }]) => [name, operation(description)]),
   ) as Record<ChangeName, ReturnType<typeof operation>>),
   [FINAL_READ]: operation("Takes the place of read after the work, and returns the data of $target's own replica"),
+  maintenance: maintenanceShape
+    .optional()
+    .describe('Operations that must keep the data, such as a vacuum. A further client runs them in turn, one a second'),
   calibrate: flag
     .optional()
     .describe('One client proves the operations before the work (default: calibrate-clients), except under liveness'),
@@ -127,11 +132,12 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   };
   const hasSessions =
     SESSION_KEYS.some((key) => written[key] !== undefined)
-    || operationsOf(written).some(
-      ({ given: { before, form, multipart, upload } }) => (before ?? form ?? multipart ?? upload) !== undefined,
+    || [...operationsOf(written).map((each) => each.given), ...(written.maintenance ?? [])].some(
+      ({ before, form, multipart, upload }) => (before ?? form ?? multipart ?? upload) !== undefined,
     );
   const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
   const planOf = ({ path, type, given: each }: GivenOperation, defaults: Written): OperationPlan => {
+    const isMaintenance = path[0] === MAINTENANCE;
     let found = operationPlanOf(type === FINAL_READ ? 'read' : type, each, defaults, data);
     if (sessions !== undefined && typeof found !== 'string' && found.transport.kind === 'http') {
       const before = sessions.sequence([...path, 'before'], each.before ?? [], found.transport);
@@ -139,22 +145,21 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     }
     const problem = typeof found === 'string' ? found : problemOf(found, plan);
     if (problem !== undefined) throw mistake(path, problem);
-    return { ...(found as OperationPlan), ...(type === FINAL_READ && { type, weight: 0 }) };
+    return { ...(found as OperationPlan), ...((type === FINAL_READ || isMaintenance) && { type, weight: 0 }) };
   };
-  const ofTransactions = transactions
-    ? transactionOperationsOf(
-        { ...written, transactions },
-        (each, session) => planOf(each, { ...written, session }),
-        mistake,
-      )
-    : [];
+  const planIn = (each: GivenOperation, session: Written['session']): OperationPlan =>
+    planOf(each, { ...written, session });
+  const ofTransactions = transactions ? transactionOperationsOf({ ...written, transactions }, planIn, mistake) : [];
+  const maintenance =
+    written.maintenance && maintenanceOf(written.maintenance, written.session ?? transactions?.client, planIn, mistake);
   const operations = [...ofTransactions, ...operationsOf(written).map((each) => planOf(each, written))];
-  checkUse(written, data, operations, mistake);
+  checkUse(written, data, [...operations, ...(maintenance ?? [])], mistake);
   checkPair({ ...plan, operations }, mistake);
   const { via, pause, 'keep-alive': keepsAlive } = written;
   return {
     ...plan,
     operations,
+    ...(maintenance && { maintenance }),
     ...(via && { via }),
     ...(keepsAlive && { keepsAlive }),
     ...(group && { group }),
@@ -294,7 +299,7 @@ function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPla
   const uses = (name: string): boolean => usesPlaceholder(plan, name);
   if (targets.length === 0 && uses('target')) return '$target needs the key to, such as to: [n1, n2, n3]';
   // The statements of transactions have been checked for their placeholders.
-  if (data === 'transactions') return undefined;
+  if (data === 'transactions' || type === MAINTENANCE) return undefined;
   if (keys.length > 1 && !DATA_TYPES[data].spansKeys && !uses('key'))
     return `with ${keys.length} keys it must use $key`;
   const change = DATA_TYPES[data].changes[type];

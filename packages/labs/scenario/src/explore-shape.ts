@@ -37,6 +37,11 @@ export const exploreShape = z.strictObject({
     .describe('Operations on containers, services, networks and daemons (default: those that suit the scenario)'),
   drivers: z.array(oneOf(DRIVERS)).optional()
     .describe('Drivers of the networks that operations create (default: bridge and those of the scenario)'),
+  stalls: flag.default(true).describe('Whether single threads of real images stall in some runs (default: true)'),
+  'slow-syncs': flag.default(true).describe('Whether syncs take some milliseconds in some runs (default: true)'),
+  surges: flag.default(true).describe('Whether checked workloads get bursts of further clients (default: true)'),
+  maintenance: flag.default(true).describe('Whether the maintenance of workloads comes in bursts (default: true)'),
+  'aimed-crashes': flag.default(true).describe('Whether power losses are aimed at unsynced writes (default: true)'),
   storms: flag.default(true).describe('Whether a reconnect storm ends its run and is a finding (default: true)'),
   crashes: flag.default(true).describe('Whether crashes of programs are findings (default: true)'),
   steps: z.array(z.record(z.string(), z.unknown())).default([])

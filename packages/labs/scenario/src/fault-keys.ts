@@ -33,12 +33,16 @@ const port = whole(1, 65_535);
 export const FAULT_PARAMETERS = {
   'by': faultDuration.describe(
     'The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), '
-      + 'slow-start (2s), disk: slow (1s) or outside: slow (2s)',
+      + 'slow-start (2s), disk: slow (1s) or outside: slow (2s); with stall, the longest (50ms)',
   ),
   'bytes': count.describe(
     'With corrupt: number of changed bytes (default: 1); with truncate: of lost bytes (default: 1 to 512, at random)',
   ),
-  'every': faultDuration.describe('With kill, freeze or reset: repeat at this interval'),
+  'every': faultDuration.describe(
+    'With kill, freeze or reset: repeat at this interval; with surge or maintain: '
+      + 'the mean pause between two operations of a client (default: 10ms)',
+  ),
+  'operations': whole(1, 50_000).describe('With surge or maintain: end after so many operations (default: 1000)'),
   'restore': flag.describe(
     'With kill, power-loss or kill-engine: when the fault ends, start the containers that it '
       + 'stopped, whatever their restart policy',

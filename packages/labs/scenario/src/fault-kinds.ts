@@ -14,6 +14,7 @@ import { RING_FAULT } from './fault-ring.js';
 import { type FaultKindRow, type PartialRule, type PatternRow, row } from './fault-row.js';
 import { SITE_FAULTS } from './fault-sites.js';
 import { TRAFFIC_FAULTS } from './fault-traffic.js';
+import { WORKLOAD_FAULTS } from './fault-workloads.js';
 import { OUTSIDE_FAULT } from './outside/fault.js';
 import { names, oneOf } from './values.js';
 
@@ -154,6 +155,7 @@ export const FAULT_TABLE = {
   ),
   ...PROGRAM_FAULTS,
   ...FILE_FAULTS,
+  ...WORKLOAD_FAULTS,
   'outside': OUTSIDE_FAULT,
   ...SITE_FAULTS,
   'link-down': row({

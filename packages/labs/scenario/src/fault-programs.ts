@@ -7,6 +7,7 @@ import { perContainer, row } from './fault-row.js';
 import { names, oneOf } from './values.js';
 
 const SLOW_PROGRAM_NS = 50 * MILLISECOND;
+const LONGEST_STALL_NS = 50 * MILLISECOND;
 const SLOW_SYNC_NS = SECOND;
 const SLOW_START_NS = 2 * SECOND;
 
@@ -71,6 +72,18 @@ export const PROGRAM_FAULTS = {
     selectors: ['from'],
     rules: (containers, { by = SLOW_PROGRAM_NS }) =>
       perContainer('slow', containers, (container) => ({ kind: 'slow', container, delayNs: by })),
+  }),
+  'stall': row({
+    scope: 'host',
+    description: 'Take the processor from single threads of these real containers now and then, while the others run',
+    value: names,
+    names: 'containers',
+    example: 'db',
+    parameters: ['by'],
+    selectors: ['from'],
+    problem: (_, { by }) => (by === 0 ? { path: ['by'], problem: 'the longest stall must be above zero' } : undefined),
+    rules: (containers, { by = LONGEST_STALL_NS }) =>
+      perContainer('stall', containers, (container) => ({ kind: 'stall', container, delayNs: by })),
   }),
   'slow-start': row({
     scope: 'host',

@@ -1,7 +1,7 @@
 // One operation of a workload as a scenario writes it: an HTTP request, a shell line or a function.
 
 import { z } from 'zod';
-import type { SessionSource, Transport } from '@netreel/load';
+import { MAINTENANCE, type SessionSource, type Transport } from '@netreel/load';
 import { builtInClientOf } from './client-url.js';
 import { type RequestDefaults, patterns, place, requestKeys, requestsShape, templateOf } from './request-shape.js';
 import { WHOLE_URL } from './session-plan.js';
@@ -55,7 +55,8 @@ export function transportOf(
   defaults: RequestDefaults & { readonly session?: SessionSource | undefined },
 ): Transport | string {
   const { http, run, call, client, body } = written;
-  if ([http, run, call, client].filter((each) => each !== undefined).length !== 1) {
+  const command = type === MAINTENANCE && client !== undefined ? run : undefined;
+  if ([http, command === undefined ? run : undefined, call, client].filter((each) => each !== undefined).length !== 1) {
     return 'give one of http, run and call, or client';
   }
   if (http === undefined && (body ?? written.headers) !== undefined) return 'body and headers belong to http';
@@ -64,8 +65,8 @@ export function transportOf(
   );
   if (http === undefined && stray !== undefined) return `${stray} belongs to http`;
   const { session } = defaults;
+  if (client !== undefined) return builtInClientOf(type, client, command);
   if (run !== undefined) return session ? { kind: 'line', session, line: run } : { kind: 'command', line: run };
-  if (client !== undefined) return builtInClientOf(type, client);
   if (call !== undefined) {
     const [, file, name = type] = FUNCTION.exec(call.trim()) ?? [];
     return file === undefined ? 'expected a function, such as /app/client.js#read' : { kind: 'function', file, name };

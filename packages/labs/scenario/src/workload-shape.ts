@@ -12,6 +12,7 @@ import { importsOf } from './check-imports.js';
 import { type Path, checked } from './checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { checkGroup } from './group-shape.js';
+import { loadBoundsOf } from './load-bounds.js';
 import type { ScenarioSource } from './position.js';
 import { ScenarioData } from './scenario-data.js';
 import { isCheckFile } from './own-check.js';
@@ -126,6 +127,7 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
       ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
       ...(plan && { finalReadsNs: finalReadsNsOf(plan), source: dataSourceOf(plan, `${host}/${container}`) }),
+      ...(plan && { bounds: loadBoundsOf(plan, read, workload.transactions?.client !== undefined) }),
       ...(plan?.calibrates && { calibrates: true }),
       ...(check && targets.length > 0 && { targets }) } };
 }

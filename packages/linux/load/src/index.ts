@@ -17,7 +17,7 @@ export {
   type Transport,
   usesPlaceholder,
 } from './clients/plan.js';
-export { FINAL_READ, type ProtocolOperation } from './clients/plan.js';
+export { FINAL_READ, MAINTENANCE, type ProtocolOperation } from './clients/plan.js';
 export type { ClientRuntime } from './clients/runtime.js';
 export { MARK_PLACEHOLDER } from './clients/sessions/dialects.js';
 export { countText, decoyOf, idOf, writingRequestOf } from './content/markers.js';

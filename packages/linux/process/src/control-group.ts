@@ -33,6 +33,8 @@ export class MachineLimits {
   processes = 0;
   /** Set while a fault slows programs. */
   slowness: ((container: string) => number) | undefined = undefined;
+  /** Set while a fault stalls single threads. */
+  longestStall: ((container: string) => number) | undefined = undefined;
   onFreeComputing: FreeComputingObserver | undefined = undefined;
   /** Undefined where computing is free. */
   readonly cores: Cores | undefined;
@@ -101,6 +103,11 @@ export class ControlGroup implements MemoryGroup {
     const { onFreeComputing, cores } = this.machine;
     if (onFreeComputing === undefined || (cores !== undefined && !isBuiltIn)) return undefined;
     return { isReplaying: false, add: (ns) => onFreeComputing(this.owner?.container ?? '', ns, isBuiltIn) };
+  }
+
+  get longestStallNs(): number {
+    const { longestStall } = this.machine;
+    return longestStall !== undefined && this.mayWait ? longestStall(this.owner?.container ?? '') : 0;
   }
 
   /** The CPU time that its guests have had; undefined if none was measured. */

@@ -112,6 +112,23 @@ export interface NetView {
 /** `read`: one pass over all keys, between two steps. `settle`: the final reads. */
 export type ReadOrder = 'read' | 'settle';
 
+/** So many operations in all, with a mean pause of `everyNs` between two of one client. */
+export interface LoadPace {
+  readonly operations: number;
+  readonly everyNs: number;
+}
+
+/** Further clients of a workload, which may keep to a number of its keys. */
+export interface Surge extends LoadPace {
+  readonly kind: 'surge';
+  readonly clients: number;
+  readonly keys?: number;
+}
+
+/** What a fault adds to a checked workload. */
+export type AddedLoad = Surge | (LoadPace & { readonly kind: 'maintain' });
+export type LoadListener = (load: AddedLoad, isInForce: () => boolean) => void;
+
 /** What a checked workload learns of the lab and tells it. */
 export interface WorkloadLink {
   /** When each fault that is in force in the lab will end, by the lab's clock. */
@@ -120,6 +137,8 @@ export interface WorkloadLink {
   isDeferred(workload: string): boolean;
   /** False if no scenario or test has started the workload, so that no order will come. */
   followOrders(workload: string, onOrder: (order: ReadOrder) => void): boolean;
+  /** Tells of the faults that add load to the workload, until the returned function is called. */
+  followLoad(workload: string, listener: LoadListener): () => void;
   /** Records the next part of a history, which counts if the workload cannot come to its end. */
   keepInterim(workload: string, history: string): void;
   /** Lets faults ask which member the clients of a group take for its leader. */

@@ -97,6 +97,8 @@ export interface ProcessTable {
   resume(pid: number): void;
   /** Set while a fault slows programs: how long those of a container wait before they run. */
   slowness: ((container: string) => number) | undefined;
+  /** While a fault stalls single threads, `longestNs` says for how long at most in a container. */
+  stallThreads(longestNs: ((container: string) => number) | undefined): void;
   observeFreeComputing(observer: FreeComputingObserver): void;
   /** No process of a container runs before this moment. */
   stall(pidns: string, until: SimTime): void;

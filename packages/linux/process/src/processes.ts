@@ -236,6 +236,8 @@ export class Processes implements ProcessTable {
   get slowness(): ProcessTable['slowness'] { return this.machine.slowness; }
   set slowness(slowness: ProcessTable['slowness']) { this.machine.slowness = slowness; }
 
+  stallThreads(longestNs: ((container: string) => number) | undefined): void { this.machine.longestStall = longestNs; }
+
   observeFreeComputing(observer: FreeComputingObserver): void { this.machine.onFreeComputing = observer; }
 
   stall(pidns: string, until: SimTime): void {

@@ -40,6 +40,10 @@ export abstract class ObservedProcess extends ProcessSockets {
     return this.world.port.computing?.cores;
   }
 
+  get longestStallNs(): number {
+    return this.group.longestStallNs;
+  }
+
   newCpuMeter(cutOffs: CutOffs): CpuMeter | undefined {
     return this.group.newCpuMeter(cutOffs);
   }

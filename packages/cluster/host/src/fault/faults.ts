@@ -61,6 +61,7 @@ export class Faults {
   onCorrupted: ((frame: Frame) => void) | undefined = undefined;
   /** A rule came or went. */
   onChanged: () => void = () => undefined;
+  onAdded: (rule: FaultRule) => void = () => undefined;
 
   /** Takes an order about faults; false when the input is about something else. */
   onInput(input: AnyRecord): boolean {
@@ -111,6 +112,7 @@ export class Faults {
       } }, undefined);
     }
     this.own?.changed();
+    this.onAdded(rule);
     if (this.suffers(rule)) this.own!.began(rule, rule.effect);
   }
 

@@ -16,10 +16,10 @@ import { StormWatch } from './storms.js';
 import { isNamed } from './named.js';
 import type { FileCallTriggers } from './triggers.js';
 
-type Kind = 'disk' | 'stream' | 'slow' | 'after-file-calls';
+type Kind = 'disk' | 'stream' | 'slow' | 'stall' | 'after-file-calls';
 type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
 
-const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'after-file-calls']);
+const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'stall', 'after-file-calls']);
 
 export class ProgramFaults implements FileGate, SocketFaults {
   private observer: ActivityObserver | undefined = undefined;
@@ -30,6 +30,8 @@ export class ProgramFaults implements FileGate, SocketFaults {
   private rules: readonly RuleOf<Kind>[] = [];
   /** The containers in each network namespace that was asked for. */
   private readonly tenants = new Map<string, readonly ContainerRow[]>();
+  /** By container: the longest stall of a thread, which its programs ask for at each call. */
+  private readonly longestStalls = new Map<string, number>();
   private readonly cuts = new WeakMap<FaultRule, Cut>();
   /** By container: when its slow sync ends. */
   private readonly stalls = new Map<string, SimTime>();
@@ -62,12 +64,14 @@ export class ProgramFaults implements FileGate, SocketFaults {
       (rule): rule is RuleOf<Kind> => KINDS.has(rule.effect.kind) && isFrom(rule, this.machine.name),
     );
     this.tenants.clear();
+    this.longestStalls.clear();
     const has = (...kinds: readonly Kind[]): boolean => this.rules.some(({ effect }) => kinds.includes(effect.kind));
     const needsBoth = this.observer !== undefined || this.disk !== undefined || has('disk');
     engine.files.gate = needsBoth || this.freeWork || has('after-file-calls') ? this : undefined;
     kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream') ? this : undefined;
     kernel.onRebuffed = this.storms?.rebuffed;
     processes.slowness = has('slow') ? (id) => total(this.rulesFor('slow', this.rowsOf(id))) : undefined;
+    processes.stallThreads(has('stall') ? (id) => this.longestStallNs(id) : undefined);
     if (this.freeWork === undefined) return;
     processes.observeFreeComputing((id, ns, isBuiltIn) => {
       for (const { name } of this.rowsOf(id)) this.freeWork!.computed(name, this.machine.trueNow(), ns, isBuiltIn);
@@ -77,6 +81,14 @@ export class ProgramFaults implements FileGate, SocketFaults {
   powerLost(): void {
     this.stalls.clear();
     this.disk?.powerLost();
+  }
+
+  private longestStallNs(container: string): number {
+    let ns = this.longestStalls.get(container);
+    if (ns !== undefined) return ns;
+    ns = Math.max(0, ...this.rulesFor('stall', this.rowsOf(container)).map(({ effect }) => effect.delayNs));
+    this.longestStalls.set(container, ns);
+    return ns;
   }
 
   // --- FileGate ---
@@ -214,6 +226,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
   /** A container has started or has a new name. */
   containersChanged(): void {
     this.tenants.clear();
+    this.longestStalls.clear();
     if (this.workers.areNeeded) this.workers.reportOnHostNetwork(this.host().tables.engine.containers.values());
   }
 }

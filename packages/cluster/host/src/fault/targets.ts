@@ -1,6 +1,6 @@
 // The containers, links and networks that fault rules name, and the record that a host has one of them.
 
-import type { EngineTables } from '@netreel/engine';
+import { type EngineTables, isOfRealImage } from '@netreel/engine';
 import { type Machine, recordOf, reportCaveat } from '@netreel/sim';
 import { hostEvents } from '../records.js';
 import { declarationOf } from './effects/all.js';
@@ -10,7 +10,7 @@ import type { FaultRule } from './rule.js';
 
 export interface FaultTarget {
   /** A rule names a stopped container in vain, and waits for the file calls of an awaited one. */
-  readonly kind: 'container' | 'stopped container' | 'awaited container' | 'link' | 'network';
+  readonly kind: 'container' | 'stopped container' | 'awaited container' | 'link' | 'network' | 'running workload';
   readonly name: string;
 }
 
@@ -19,6 +19,7 @@ export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} 
 /** All that a rule names beside hosts. */
 export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
   if (effect.kind === 'start-order') return effect.containers.map((name) => ({ kind: 'container', name }));
+  if ('workload' in effect) return [{ kind: 'running workload', name: effect.workload }];
   const containers =
     'container' in effect
       ? [effect.container]
@@ -55,6 +56,7 @@ export class FoundTargets {
         if (!this.has(rule, target)) continue;
         const { kind } = rule.effect;
         this.note(rule.id, kind === 'after-file-calls' ? { ...target, kind: 'awaited container' } : target);
+        if (kind === 'stall') this.reportSimulated(target.name);
         if (target.kind === 'container' && (rule.inside !== undefined || kind === 'stream')) {
           this.reportUnreached(target.name, kind === 'stream' ? ['host'] : ['host', 'macvlan', 'ipvlan']);
         }
@@ -73,6 +75,13 @@ export class FoundTargets {
         container: name,
         detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}`,
       });
+    }
+  }
+
+  private reportSimulated(reference: string): void {
+    for (const row of containersNamed(this.tables, reference)) {
+      if (isOfRealImage(this.tables, row)) continue;
+      reportCaveat({ kind: 'no-effect', container: row.name, detail: 'stall has an effect only on real images' });
     }
   }
 

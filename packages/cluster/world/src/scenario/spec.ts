@@ -62,6 +62,15 @@ export interface Group {
   readonly members: readonly string[];
 }
 
+/** The most that a search adds to a checked workload in one burst; 0 for nothing. */
+export interface LoadBounds {
+  readonly clients: number;
+  readonly operations: number;
+  /** The hot keys that the added clients keep to. */
+  readonly keys: number;
+  readonly maintenance: number;
+}
+
 export interface Workload {
   readonly name: string;
   /** How long it sends requests. The first and final reads of a checked workload come on top. */
@@ -77,6 +86,7 @@ export interface Workload {
   readonly calibrates?: true;
   /** Set for a workload with operations. */
   readonly source?: DataSource;
+  readonly bounds?: LoadBounds;
   /** Set if the command is one run of tests, which the operator repeats. */
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */

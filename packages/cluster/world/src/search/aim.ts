@@ -8,10 +8,12 @@ import { clippedLength, drawSchedule, faultLength } from './draw.js';
 import { type WrittenStep, endOf, isSeed, momentOf, pinned } from './happening.js';
 import { type Pattern, type WrittenFault, drawFault, kindsFor, undoing } from './kinds.js';
 import type { Budget, Plan } from './plan.js';
+import { variationOf } from './variations.js';
 
 /** Something that a program did. */
 export interface Moment {
-  readonly kind: 'log' | 'send' | 'file' | 'assertion';
+  /** `unsynced`: a message has left while its sender has unsynced writes. `sync`: a sync that another follows. */
+  readonly kind: 'log' | 'send' | 'file' | 'assertion' | 'unsynced' | 'sync';
   /** What was done, and by which kind of container, without numbers. */
   readonly label: string;
   /** The container's last log line since faults began, without numbers; empty if it has printed none. */
@@ -43,6 +45,12 @@ const STRIKES = [
   'reset',
   'lag',
 ];
+/** These moments concern the disk of their own container. */
+const CRASHES: { readonly [kind in Moment['kind']]?: readonly string[] } = {
+  file: ['kill', 'power-loss'],
+  sync: ['power-loss'],
+  unsynced: ['power-loss', 'blackout'],
+};
 /** Where the strike lies: before the moment, before any answer, or when one from the same host has come. */
 const OFFSETS_NS = [-MICROSECOND, MICROSECOND, 100 * MICROSECOND, 100 * MICROSECOND];
 /** The most random faults behind the strike. */
@@ -62,7 +70,7 @@ export function aimedPlan(
   const before = parent.filter((step) => momentOf(step) < moment.at);
   // Half of the strikes relieve the earlier faults, so that their victims return while the new one is away.
   const past = stream.chance(1, 2) ? before.map((step) => endedBy(step, at)) : before;
-  const used = past.filter((step) => !isSeed(step)).length + 1;
+  const used = past.filter((step) => !isSeed(step) && variationOf(step) === undefined).length + 1;
   const [least, most] = budget.count;
   if (used > most) return undefined;
   const from = Math.ceil((at + 2 * MILLISECOND) / GRAIN_NS) * GRAIN_NS;
@@ -104,29 +112,35 @@ export function aimedAgain(step: WrittenStep, moment: Moment, budget: Budget): W
 }
 
 /** The sort of moment that a step is aimed at, if it is. */
-export const aimOf = (step: WrittenStep): Pick<Moment, 'label' | 'state'> | undefined =>
-  step['aim'] as Pick<Moment, 'label' | 'state'> | undefined;
+export const aimOf = (step: WrittenStep): Pick<Moment, 'kind' | 'label' | 'state'> | undefined =>
+  step['aim'] as Pick<Moment, 'kind' | 'label' | 'state'> | undefined;
+
+export const testsSyncs = ({ kind }: Pick<Moment, 'kind'>): boolean => kind === 'unsynced' || kind === 'sync';
 
 function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): WrittenStep | undefined {
   const application = budget.application!;
   const own = application.targets.find(({ name }) => name === moment.container);
   // What a client does is the moment to hit a server.
-  const target = own ?? (moment.kind === 'file' ? undefined : pick(stream, application.targets));
+  const target = own ?? (moment.kind in CRASHES ? undefined : pick(stream, application.targets));
   if (target === undefined) return undefined;
   const possible = kindsFor(budget.kinds, budget.cluster.hosts.length, application).filter(
     ({ name }) => name !== 'power-loss' || application.ownHosts.includes(target.host),
   );
-  const names = moment.kind === 'file' ? ['kill', 'power-loss'] : STRIKES;
+  const names = CRASHES[moment.kind] ?? STRIKES;
   const patterns = names.flatMap((name) => possible.filter((pattern) => pattern.name === name));
   if (patterns.length === 0) return undefined;
   const pattern = pick(stream, patterns);
-  const offsetNs = moment.kind === 'file' ? -1 : pick(stream, OFFSETS_NS);
+  const offsetNs = moment.calls !== undefined ? -1 : moment.kind === 'unsynced' ? 0 : pick(stream, OFFSETS_NS);
   const fault =
-    moment.kind === 'file'
-      ? undoing(betweenFileCalls(pattern, target, moment.calls ?? 1), application)
+    moment.calls !== undefined
+      ? undoing(betweenFileCalls(pattern, target, moment.calls), application)
       : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
   const lengthNs = clippedLength(faultLength(stream, budget), moment.at + offsetNs, budget);
-  return aimed(moment, offsetNs, { ...fault, for: writeDuration(lengthNs) });
+  return aimed(moment, offsetNs, {
+    ...fault,
+    ...(testsSyncs(moment) && { unsynced: 'lost' }),
+    for: writeDuration(lengthNs),
+  });
 }
 
 function betweenFileCalls({ name }: Pattern, target: Target, calls: number): WrittenFault {
@@ -137,10 +151,10 @@ function betweenFileCalls({ name }: Pattern, target: Target, calls: number): Wri
 }
 
 function aimed(moment: Moment, offsetNs: number, fault: WrittenFault): WrittenStep {
-  const { kind, label, state, text, container, at } = moment;
-  const side = offsetNs < 0 && kind !== 'file' ? 'before' : 'after';
+  const { kind, calls, label, state, text, container, at } = moment;
+  const side = offsetNs < 0 && calls === undefined ? 'before' : 'after';
   return pinned(
-    { fault, title: `just ${side} ${container} ${text}`, aim: { label, state, offsetNs, container } },
+    { fault, title: `just ${side} ${container} ${text}`, aim: { kind, label, state, offsetNs, container } },
     at + offsetNs,
   );
 }

@@ -1,7 +1,7 @@
 // The user's application as a search sees it: what may be hit, and by when all must be well again.
 
 import type { SimTime } from '@netreel/sim';
-import type { Group } from '../scenario/spec.js';
+import type { Group, LoadBounds } from '../scenario/spec.js';
 
 /** A container that faults may hit. */
 export interface Target {
@@ -22,6 +22,18 @@ export interface ClockBounds {
   readonly driftPpm: number;
 }
 
+export interface VariedWorkload extends LoadBounds {
+  readonly name: string;
+}
+
+/** The containers or the workloads of each variation, by its key under `explore`. */
+export interface Variations {
+  readonly 'stalls': readonly string[];
+  readonly 'slow-syncs': readonly string[];
+  readonly 'surges': readonly VariedWorkload[];
+  readonly 'maintenance': readonly VariedWorkload[];
+}
+
 /** Present in the budget of a scenario that judges an application, and not only Docker's tables. */
 export interface Application {
   readonly targets: readonly Target[];
@@ -34,5 +46,10 @@ export interface Application {
   readonly healedAt: SimTime;
   /** Whether it has programs of the user's. Their disks forget at a power loss, and faults are aimed at them. */
   readonly hasPrograms: boolean;
+  readonly hasRealPrograms?: boolean;
   readonly clocks: ClockBounds;
+  /** Absent if only imitations run, or nothing is left to vary. */
+  readonly variations?: Variations;
+  /** Whether power losses are aimed at unsynced writes. */
+  readonly aimsCrashes?: boolean;
 }

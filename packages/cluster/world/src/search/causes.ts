@@ -16,6 +16,7 @@ export const roleOf = (name: string): string => name.replace(/[-_.]?\d+/g, '');
 /** The causes that a step can be. `rolesOn` names the roles on a host, and is undefined for other names. */
 export function causesOf(step: WrittenStep, rolesOn: (host: string) => readonly string[] | undefined): string[] {
   if (isSeed(step)) return [];
+  if (step['variation'] !== undefined) return [String(step['variation'])];
   const fault = step['fault'] as WrittenStep | undefined;
   if (fault === undefined) return [roleOf(String(Object.values(withoutKeys(step, 'at', 'undo', 'title'))[0]))];
   const family =

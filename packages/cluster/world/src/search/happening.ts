@@ -4,8 +4,8 @@
 import { type Json, MILLISECOND, type SimTime, formatTime, parseDuration, writeDuration } from '@netreel/sim';
 
 /**
- * A step in the words of a scenario file. A drawn step may have two more keys, which {@link asWritten} removes: `undo`,
- * the later steps that undo it, and `aim`, the label of the moment that it is aimed at.
+ * A step in the words of a scenario file. A drawn step may have more keys, which {@link asWritten} removes: `undo`,
+ * the later steps that undo it; `aim`, the label of the moment that it is aimed at; and `variation`, if it is one.
  */
 export type WrittenStep = { readonly [key: string]: Json };
 
@@ -61,7 +61,7 @@ export const withoutKeys = (step: WrittenStep, ...keys: readonly string[]): Writ
   Object.fromEntries(Object.entries(step).filter(([key]) => !keys.includes(key)));
 
 /** The step without the keys that only a search knows. */
-export const bare = (step: WrittenStep): WrittenStep => withoutKeys(step, 'undo', 'aim');
+export const bare = (step: WrittenStep): WrittenStep => withoutKeys(step, 'undo', 'aim', 'variation');
 
 /** Steps as a scenario file has them. What a host undoes at one moment is one line, the last operation first. */
 export function asWritten(steps: readonly WrittenStep[]): WrittenStep[] {

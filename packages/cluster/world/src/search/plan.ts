@@ -32,6 +32,9 @@ type Choice =
 export type Action = Choice & { readonly at: SimTime; readonly seed: number };
 export type Plan = readonly Action[];
 
+export const hasFaults = ({ kinds, operations, steps }: Budget): boolean =>
+  kinds.length + operations.length + steps.length > 0;
+
 const SEEDS = 0x1_0000_0000;
 
 /** Operations that show something only together with a fitting fault need more tries. All others have the weight 1. */

@@ -100,6 +100,14 @@ export function hasRealLayers(tables: EngineTables, { layers }: ImageRow): boole
   return layers.some((digest) => !tables.layers.has(digest) && registryLayerOf(digest) === undefined);
 }
 
+export function isOfRealImage(
+  tables: EngineTables,
+  { spec }: { readonly spec: { readonly imageId: string } },
+): boolean {
+  const image = tables.images.get(spec.imageId);
+  return image !== undefined && hasRealLayers(tables, image);
+}
+
 function realRow(core: EngineCore, id: string): ImageRow | Refusal {
   const text = core.port.realImages?.configuration(id);
   if (text === undefined) return refuse('NotFound', `the image ${id} is not in the image store`);

@@ -118,8 +118,12 @@ export interface RealThread {
   writeVectors(vectors: PinnedMemory, present?: Buffer): boolean;
 }
 
-/** What the search for spins needs to know. An instruction is given by its first four bytes, in hexadecimal. */
+/** What stalls and the search for spins need. An instruction is given by its first four bytes, in hexadecimal. */
 export interface Stepping {
+  /** The instruction that traps, and how far behind it the program counter then is. */
+  readonly breakpoint: { readonly code: Buffer; readonly advanceBytes: number };
+  /** After a step from `address` into a function or a string instruction: the address at which that ends. */
+  endOf(thread: SteppedThread, address: number): number | undefined;
   /** Runs the thread's next instruction. Undefined if it has gone on by exactly that one. */
   step(thread: SteppedThread): Departure | undefined;
   /** All registers but the flags. */

@@ -11,6 +11,8 @@ export interface Source {
   readonly shared?: object | undefined;
   /** Such as `[heap]`. */
   readonly label?: string | undefined;
+  /** Set for code of the supervisor's that takes clock readings. */
+  readonly readsClockPage?: true;
 }
 
 /** Whole pages that are mapped from one source. */

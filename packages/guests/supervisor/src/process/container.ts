@@ -6,6 +6,7 @@ import type { ProcessorName, RandomStream } from '@netreel/sim';
 import type { Container } from '../contract.js';
 import { guestProcessor } from '../machine.js';
 import type { SupervisorSettings } from '../settings.js';
+import { Sites } from '../stalls/sites.js';
 import { ContainerClock } from '../time/clock.js';
 import type { GuestProcess } from './guest-process.js';
 import type { GuestThread, ThreadHandler } from './guest-thread.js';
@@ -25,6 +26,7 @@ const byNamespace = new WeakMap<object, GuestContainer>();
 export class GuestContainer implements Container {
   readonly clock: ContainerClock;
   readonly draws: RandomStream;
+  readonly sites: Sites;
   readonly processes = new Map<number, GuestProcess>();
   readonly threads = new Map<number, GuestThread>();
   readonly confines: Confines | undefined;
@@ -41,6 +43,7 @@ export class GuestContainer implements Container {
   ) {
     this.clock = new ContainerClock(first);
     this.draws = first.draws;
+    this.sites = new Sites(this.draws);
     ({ confines: this.confines, cores: this.cores } = first.seen());
     this.processor = guestProcessor(this.confines?.processor);
   }

@@ -6,9 +6,9 @@ import { callName } from '../abi/call-numbers.js';
 import type { GuestThread } from './guest-thread.js';
 
 /** What is counted like a call, in the place of its number. */
-export const STOP = { spin: -1, instruction: -2, fault: -3 } as const;
+export const STOP = { spin: -1, instruction: -2, fault: -3, stall: -4 } as const;
 
-const STOP_NAMES: readonly string[] = ['a spin', 'an instruction that reads the machine', 'a fault'];
+const STOP_NAMES: readonly string[] = ['a spin', 'an instruction that reads the machine', 'a fault', 'a stall'];
 const MARK_INTERVAL_NS = SECOND;
 const TRAIL_CALLS_MAX = 8192;
 const TRAIL_NAMES_MAX = 256;

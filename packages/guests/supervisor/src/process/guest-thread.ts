@@ -1,7 +1,7 @@
 // One thread of a guest: runs it from stop to stop, and answers its system calls.
 
 import { KERNEL_NS, type Sys, errnoNumber } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import { CALL, type CallName, callName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { ABI } from '../arch/abi.js';
@@ -22,6 +22,8 @@ import { PTRACE } from '../real/tracer.js';
 import { INFO_BYTES, SI, maskIn, setOf, signalInfo } from '../signals/info.js';
 import { SA } from '../signals/process-signals.js';
 import { ThreadSignals } from '../signals/thread-signals.js';
+import { ThreadStalls } from '../stalls/thread-stalls.js';
+import { type Stop, Walk } from '../stalls/walk.js';
 import { Calibration } from '../time/calibration.js';
 import { MeasuredWork } from '../time/measured-work.js';
 import { Readings, takenReadings } from '../time/readings.js';
@@ -69,6 +71,9 @@ export class GuestThread implements Thread {
   private callNumber = 0;
   /** The rest of the present call, while that waits. */
   private waiting: Blocking | undefined = undefined;
+  private readonly stalls: ThreadStalls;
+  /** The rest of its present stall. */
+  private stalling: Blocking<WaitEnd> | undefined = undefined;
   private returnsNothing = false;
   private spinSleepNs: number = SPIN_SLEEP_NS.first;
   /** The present call as the observer is to see it. */
@@ -83,6 +88,7 @@ export class GuestThread implements Thread {
     this.sys = process.sys;
     this.container = process.container;
     this.calibration = new Calibration(process);
+    this.stalls = new ThreadStalls(this.container);
     const meter = process.sys.newCpuMeter(this.container.settings.cutOffs);
     this.work = meter && new MeasuredWork(this, meter);
   }
@@ -198,11 +204,12 @@ export class GuestThread implements Thread {
   /** Runs the thread for at most so many stops. Returns false if it has to wait. */
   run(stops: number): boolean {
     const { process } = this;
+    if (this.isStalled()) return false;
     for (this.slice = stops; this.slice-- > 0 && process.isRunning;) {
       if (this.waiting !== undefined) this.answer();
       else if (this.isBeforeCall) this.beginCall();
       else this.runToStop();
-      if (this.waiting === undefined && this.work?.isComputing !== true) continue;
+      if (this.waiting === undefined && this.work?.isComputing !== true && !this.isStalled()) continue;
       process.log.waits();
       return false;
     }
@@ -218,8 +225,8 @@ export class GuestThread implements Thread {
     const payer = work === undefined && process.sys.cpuPayer?.isReplaying === false ? process.sys.cpuPayer : undefined;
     if (payer !== undefined) tracee.beginMeasuring();
     this.readings.offer(page, process, work === undefined ? process.log.recordedCharge?.readings : work.begin());
-    const first = tracee.resume(registers);
-    const stop = first === AT_CALL ? first : this.passInterruptions(first);
+    const { longestStallNs } = process.sys;
+    const stop = (longestStallNs > 0 && this.stalls.walksAfterCall ? this.walk() : undefined) ?? this.runFreely();
     if (stop === 'ended') return;
     work?.settle(page, stop === 'spins');
     const paidNs = payer === undefined ? 0 : tracee.endMeasuring() + KERNEL_NS.call;
@@ -229,11 +236,38 @@ export class GuestThread implements Thread {
     process.charge(this, this.readings.settle(page) + computedNs);
     if (computedNs > 0 || process.busyPeriod.hasSlowReadings) process.preempt(this);
     if (stop === 'spins') return this.sleepInSpin();
+    if (stop === 'stalls') return this.stall('after');
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));
     this.callNumber = ARCH.callNumber(registers);
     this.isBeforeCall = true;
-    if (work?.isComputing !== true) this.beginCall();
+    if (longestStallNs > 0 && this.stalls.atCall(this.callNumber, registers, longestStallNs)) this.stall('before');
+    else if (work?.isComputing !== true) this.beginCall();
+  }
+
+  private runFreely(): Stop {
+    const first = this.process.space.tracee.resume(this.registers);
+    return first === AT_CALL ? first : this.passInterruptions(first);
+  }
+
+  private walk(): Stop | 'stalls' | undefined {
+    return this.stalls.afterCall(new Walk(this.process.space, this.registers, (stop) => this.passInterruptions(stop)));
+  }
+
+  private stall(side: 'before' | 'after'): void {
+    const { process, container } = this;
+    const [ns, address] = [this.stalls.begin(process.sys.longestStallNs), this.registers.get(REGISTER.PC)];
+    process.log.call(this, STOP.stall, address);
+    this.stalling = this.wait(NEVER_READY, { until: container.clock.now + ns }, false);
+    if (!this.isObserved) return;
+    this.report(
+      `--- stalls for ${formatTime(ns)} ${side} ${callName(this.callNumber)}, at 0x${address.toString(16)} ---`,
+    );
+  }
+
+  private isStalled(): boolean {
+    if (this.stalling?.next().done === true) this.stalling = undefined;
+    return this.stalling !== undefined;
   }
 
   private beginCall(): void {
@@ -244,7 +278,7 @@ export class GuestThread implements Thread {
   }
 
   /** Goes on from stops that the real machine causes, which must leave no trace. */
-  private passInterruptions(first: number): number | 'spins' | 'ended' {
+  private passInterruptions(first: number): Stop {
     const {
       registers,
       process: {
@@ -280,7 +314,7 @@ export class GuestThread implements Thread {
     this.waiting = this.sleep(until);
   }
 
-  private *sleep(until: SimTime): Blocking {
+  *sleep(until: SimTime): Blocking {
     yield* this.wait(NEVER_READY, { until });
     return 0;
   }

@@ -73,10 +73,15 @@ export class Tracee {
   /** Runs a thread up to its next stop, and returns the wait status. PTRACE_SYSEMU stops a call before seccomp sees
    * it, so a filter around Netreel cannot answer in the supervisor's place. */
   resume(registers: Registers): number {
+    this.load(registers);
+    return this.proceed(PTRACE.SYSEMU, registers);
+  }
+
+  /** Gives the real thread these registers. */
+  load(registers: Registers): void {
     if (!this.hasTicks) this.startTicks();
     if (this.holder !== registers) this.switchTo(registers);
     this.thread.write(registers);
-    return this.proceed(PTRACE.SYSEMU, registers);
   }
 
   /** To be called before {@link resume}. */

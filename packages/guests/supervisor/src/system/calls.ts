@@ -71,6 +71,9 @@ export const REFUSED: readonly CallName[] = [
   'unshare',
   'userfaultfd',
 ];
+/** A thread that yields may be waiting for a stalled one, and would make a call for each microsecond of the stall. */
+const YIELD_IN_STALL_NS = 200_000;
+
 /** Programs probe for these and do without. rseq(2) would tell the real core. */
 export const ABSENT: readonly CallName[] = [
   'rseq',
@@ -136,7 +139,8 @@ export const SYSTEM_CALLS: ThreadCalls = {
   personality: () => 0,
   sched_yield(thread) {
     thread.endTurn();
-    return 0;
+    const { sites, clock } = thread.container;
+    return sites.stalledUntil > clock.now ? thread.sleep(clock.now + YIELD_IN_STALL_NS) : 0;
   },
   sched_getaffinity(thread) {
     namedThread(thread, thread.int(0));

@@ -205,6 +205,8 @@ export class Workloads {
     };
     const { plan: unlinked, check } = readCheckedWorkload(written, model !== undefined);
     const plan = { ...unlinked, link: `${name}#${this.all.length + 1}` };
+    if (functions.size > 0 && plan.maintenance !== undefined)
+      throw new UserError(EXIT.wrong, 'workload: maintenance runs in the lab, so no operation can be a function');
     if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {
       throw new UserError(
         EXIT.wrong,

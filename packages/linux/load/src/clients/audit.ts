@@ -26,7 +26,7 @@ export class Audit {
     readonly read: OperationPlan,
     private readonly recorder: Recorder,
   ) {
-    this.keys = DATA_TYPES[plan.data].spansKeys ? [undefined] : plan.keys;
+    this.keys = DATA_TYPES[plan.data].spansKeys ? [undefined] : recorder.keys;
     this.finalRead = plan.operations.find(({ type }) => type === FINAL_READ) ?? read;
   }
 

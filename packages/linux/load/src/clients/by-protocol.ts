@@ -36,7 +36,7 @@ export function* byProtocol(
 function* converse(
   sys: Sys,
   plan: ClientsPlan,
-  { scheme, user, password, address, path, options = {} }: ProtocolOperation,
+  { scheme, user, password, address, path, command, options = {} }: ProtocolOperation,
   call: Call & { readonly isLocal: boolean },
   until: SimTime,
 ): Operation<Reply> {
@@ -54,6 +54,7 @@ function* converse(
       type: call.type,
       name: `netreel-${name.replace(/[.:/]/g, (sign) => `=${sign.charCodeAt(0)}`)}`,
       value: values['value']!,
+      command: command && utf8(filledFor(call, plan, command)),
       user: filled(user),
       password: filled(password),
       path: filled(path),

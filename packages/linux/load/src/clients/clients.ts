@@ -1,6 +1,7 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
 import { MICROSECOND, type Operation, RandomStream, type SimTime, formatTime, pausedNs } from '@netreel/sim';
+import { type Turn, runWork } from './added-load.js';
 import { Audit, RETRY_NS } from './audit.js';
 import { calibrate } from './calibration.js';
 import { Drain } from './drain.js';
@@ -85,27 +86,28 @@ class Clients implements Workers {
     yield* calibrate(runtime, plan, recorder, this.generator);
 
     const beganAt = runtime.now();
-    const ended = yield* runtime.together(
-      Array.from(
-        { length: plan.clients },
-        (_, index) => (own: ClientRuntime) => this.runClient(own, index + 1, beganAt),
-      ),
-    );
-    if (ended !== undefined) return { kind: 'a client was ended', detail: ended };
-    this.reportGaps();
-    return undefined;
+    const unfinished = yield* runWork(runtime, plan, recorder, {
+      tasks: Array.from({ length: plan.clients }, (_, index) => (own) => this.runClient(own, index + 1, beganAt)),
+      clientsOf: (surge) => {
+        const nextKeys = this.generator.keysOfSurge(surge.keys, recorder.keys);
+        return (client, draws) =>
+          this.turnsOf(client, draws, () => this.generator.draw(draws, this.drawn, draws.word(), nextKeys()));
+      },
+    });
+    if (unfinished === undefined) this.reportGaps();
+    return unfinished;
   }
 
   /** One operation in each round, unless the previous one still waits. Every other round on average is a burst. */
   private *runClient(runtime: ClientRuntime, client: number, beganAt: SimTime): Operation<void> {
     const {
-      plan: { roundNs, forNs, keys, targets, pause, holdNs = 0 },
+      plan: { roundNs, forNs, keys, pause, holdNs = 0 },
       rounds,
     } = this;
     const draws = new RandomStream(this.seed, `client/${client}`);
     const choices = this.choicesOf(client);
-    let target = (client - 1) % Math.max(1, targets.length);
-    let owed: Invocation | undefined;
+    let key = 0;
+    const takeTurn = this.turnsOf(client, draws, () => this.generator.draw(draws, choices, key));
     let restUntil = 0;
     for (let round = 0; round * roundNs < forNs && !this.recorder.isFull; round++) {
       const isBurst = rounds.at(2 * round) % 2 === 0;
@@ -115,16 +117,27 @@ class Clients implements Workers {
       if (dueNs >= forNs || originAt + (round + 1) * roundNs <= runtime.now() || originAt + dueNs < restUntil) continue;
       // A client's operations never touch in time, so their order is plain from the history.
       yield* runtime.sleep(Math.max(MICROSECOND, originAt + dueNs - runtime.now()));
-      const key = isBurst ? rounds.at(2 * round + 1) % keys.length : draws.below(keys.length);
-      const invocation = owed ?? this.generator.draw(draws, choices, key);
-      const done = (yield* this.takeTurn(runtime, client, invocation, target)).at(-1)!;
-      owed = this.release && releaseAfter(done, this.release);
+      key = isBurst ? rounds.at(2 * round + 1) % keys.length : draws.below(keys.length);
+      const done = yield* takeTurn(runtime);
       // A client that acquired again at once would keep the lock from all others.
-      if (!owed && done.type === this.release?.type) restUntil = runtime.now() + Math.min(holdNs, roundNs);
+      if (done.type === this.release?.type && !releaseAfter(done, this.release))
+        restUntil = runtime.now() + Math.min(holdNs, roundNs);
+    }
+  }
+
+  /** A client first makes a release that it owes, and goes to another target after an error. */
+  private turnsOf(client: number, draws: RandomStream, draw: () => Invocation): Turn {
+    const { targets } = this.plan;
+    let target = (client - 1) % Math.max(1, targets.length);
+    let owed: Invocation | undefined;
+    return function* (this: Clients, runtime: ClientRuntime) {
+      const done = (yield* this.takeTurn(runtime, client, owed ?? draw(), target)).at(-1)!;
+      owed = this.release && releaseAfter(done, this.release);
       if (done.outcome !== 'ok' && done.reason !== DECLINED && targets.length > 1) {
         target = (target + 1 + draws.below(targets.length - 1)) % targets.length;
       }
-    }
+      return done;
+    }.bind(this);
   }
 
   private choicesOf(client: number): readonly OperationPlan[] {

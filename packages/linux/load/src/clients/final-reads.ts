@@ -170,9 +170,9 @@ export class FinalReads implements LastReads {
     return keys.filter((key) => {
       if (this.unanswered.has(key)) return true;
       if (this.plan.mayForget || lags === undefined) return false;
-      const done = histories.get(key)!;
+      const done = histories.get(key) ?? [];
       const known = {
-        first: done.find(({ phase }) => phase === 'first')!.result ?? null,
+        first: done.find(({ phase }) => phase === 'first')?.result ?? null,
         acknowledged: done.filter(({ type }) => type !== 'read'),
         hasClientReads: this.audit.read.weight > 0,
       };

@@ -8,6 +8,8 @@ import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js
 const VALUE_MAX = 1e14;
 /** Values from 1 would equal a server's own ids, so that a read of the wrong field would pass its calibration. */
 const VALUE_OFFSET = 100;
+/** A surge's lists are short-lived, so that it races on new rows, while the other clients do on old ones. */
+const SURGE_OPERATIONS_PER_KEY = 6;
 
 export class OperationGenerator {
   private lastValue: number;
@@ -23,9 +25,8 @@ export class OperationGenerator {
   }
 
   /** An operation of one of `choices`, by their weights. `keyIndex` is the key, or the account that pays. */
-  draw(draws: RandomStream, choices: readonly OperationPlan[], keyIndex: number): Invocation {
+  draw(draws: RandomStream, choices: readonly OperationPlan[], keyIndex: number, keys = this.nextKeys()): Invocation {
     const { data } = this.plan;
-    const keys = this.nextKeys();
     let rest = draws.below(choices.reduce((sum, { weight }) => sum + weight, 0));
     const operation = choices.find(({ weight }) => (rest -= weight) < 0)!;
     const key = keys[keyIndex % keys.length]!;
@@ -43,10 +44,31 @@ export class OperationGenerator {
     return ++this.lastValue;
   }
 
+  /** Returns the keys for each operation of a surge that keeps to `count` of them. New lists are added to `all`. */
+  keysOfSurge(count: number | undefined, all: string[]): () => readonly string[] {
+    const { operationsPerKey, spansKeys } = DATA_TYPES[this.plan.data];
+    if (count === undefined) return () => this.keysAfter(this.drawn);
+    if (operationsPerKey === undefined) return () => all.slice(0, Math.max(count, spansKeys ? 2 : 1));
+    const active: string[] = [];
+    let drawn = 0;
+    return () => {
+      if (++drawn % SURGE_OPERATIONS_PER_KEY === 0) active.shift();
+      while (active.length < count) {
+        all.push(String(all.length + 1));
+        active.push(all.at(-1)!);
+      }
+      return active;
+    };
+  }
+
   private nextKeys(): readonly string[] {
+    return this.keysAfter(this.drawn++);
+  }
+
+  private keysAfter(drawn: number): readonly string[] {
     const { keys, activeKeys, data } = this.plan;
     if (activeKeys === undefined) return keys;
-    const retired = Math.min(Math.floor(this.drawn++ / DATA_TYPES[data].operationsPerKey!), keys.length - activeKeys);
+    const retired = Math.min(Math.floor(drawn / DATA_TYPES[data].operationsPerKey!), keys.length - activeKeys);
     return keys.slice(retired, retired + activeKeys);
   }
 

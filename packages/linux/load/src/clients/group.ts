@@ -10,6 +10,7 @@ import {
   groupRecordOf,
 } from '@netreel/checkers';
 import { type Operation, SECOND, type SimTime, pausedNs } from '@netreel/sim';
+import { runWork } from './added-load.js';
 import { Audit, RETRY_NS } from './audit.js';
 import { calibrate } from './calibration.js';
 import type { Workers } from './ending.js';
@@ -17,7 +18,7 @@ import { FinalReads } from './final-reads.js';
 import { OperationGenerator } from './generator.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
-import type { ClientRuntime } from './runtime.js';
+import type { ClientRuntime, Task } from './runtime.js';
 
 interface Client {
   readonly number: number;
@@ -77,12 +78,17 @@ export class GroupClients implements Workers {
     const others = plan.targets.filter((each) => each !== leader);
     first.targets.splice(0, Infinity, leader, ...others);
     const beganAt = runtime.now();
-    const ended = yield* runtime.together([
-      ...this.tasksOf(first, beganAt),
-      ...this.tasksOf({ number: 2, targets: others }, beganAt),
-      (own) => this.followLeader(own, beganAt + plan.forNs + pausedNs(plan.pause)),
-    ]);
-    return ended === undefined ? undefined : { kind: 'a client was ended', detail: ended };
+    return yield* runWork(runtime, plan, this.recorder, {
+      tasks: [
+        ...this.tasksOf(first, beganAt),
+        ...this.tasksOf({ number: 2, targets: others }, beganAt),
+        (own) => this.followLeader(own, beganAt + plan.forNs + pausedNs(plan.pause)),
+      ],
+      clientsOf: () => (number) => {
+        const client = { number, targets: [...first.targets] };
+        return (own) => this.write(own, client);
+      },
+    });
   }
 
   /** A new write shows which members follow the leader, and makes those catch up that wait for one. */
@@ -112,7 +118,7 @@ export class GroupClients implements Workers {
   }
 
   /** Several tasks share the rounds, so that a write which hangs does not lengthen an outage. */
-  private tasksOf(client: Client, beganAt: SimTime): ((own: ClientRuntime) => Operation<void>)[] {
+  private tasksOf(client: Client, beganAt: SimTime): Task[] {
     const { timeoutNs, roundNs } = this.plan;
     const count = Math.min(Math.ceil(timeoutNs / roundNs) + 1, IN_FLIGHT_MAX);
     return Array.from(

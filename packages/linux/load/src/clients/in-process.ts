@@ -1,6 +1,6 @@
 // load --clients: the clients of a workload as processes in a container or on a host.
 
-import type { ReadOrder, Sys } from '@netreel/process';
+import type { Child, ReadOrder, Sys } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { Sessions } from '../http/sessions.js';
 import { HttpTransport } from '../http/transport.js';
@@ -14,7 +14,7 @@ import type { ClientHistory } from '@netreel/checkers';
 import type { Exchanges } from './exchanges.js';
 import type { ClientsPlan } from './plan.js';
 import { Recorder } from './recorder.js';
-import { type ClientRuntime, type ScenarioLink, filledFor } from './runtime.js';
+import { type ClientRuntime, type ScenarioLink, type Task, filledFor } from './runtime.js';
 import { SessionPool } from './sessions/pool.js';
 import { TransactionClient } from './sessions/transaction.js';
 
@@ -23,7 +23,9 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
   const recorder = new Recorder(plan);
   const { exchanges } = recorder;
   reportIgnored(sys, plan);
-  const names = plan.operations.flatMap(({ transport }) => (transport.kind === 'function' ? [transport] : []));
+  const names = [...plan.operations, ...(plan.maintenance ?? [])].flatMap(({ transport }) =>
+    transport.kind === 'function' ? [transport] : [],
+  );
   const functions = new FunctionHost(names);
   const problem = names.length === 0 ? undefined : yield* functions.start(sys, sys.now() + plan.recoverNs);
   if (problem !== undefined) return recorder.history({ kind: 'the functions cannot be loaded', detail: problem });
@@ -43,8 +45,10 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
   return history;
 }
 
-function reportIgnored(sys: Sys, { name, operations }: ClientsPlan): void {
-  const urls = operations.map(({ transport }) => (transport.kind === 'line' ? transport.session : transport));
+function reportIgnored(sys: Sys, { name, operations, maintenance = [] }: ClientsPlan): void {
+  const urls = [...operations, ...maintenance].map(({ transport }) =>
+    transport.kind === 'line' ? transport.session : transport,
+  );
   const ignored = new Set(urls.flatMap((url) => ('ignored' in url ? url.ignored : [])));
   if (ignored.size > 0)
     sys.caveat('no-effect', `the client of workload ${name} ignores ${[...ignored].join(', ')} in its URL`);
@@ -97,8 +101,8 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
       return byCommand(sys, filledFor(call, plan, transport.line), until, plan.session?.secrets);
     },
     closeSessions: () => pool.end(),
-    *together(tasks) {
-      const children = tasks.map((task) =>
+    *together(tasks, tasksOfLoad) {
+      const start = (task: Task): Child =>
         sys.fork(
           function* (own) {
             const ownPool = new SessionPool(own, plan);
@@ -108,13 +112,20 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
           },
           ['load', 'client'],
           { input: '' },
-        ),
-      );
-      for (const child of children) {
-        const status = yield* child.wait();
-        if (status !== 0) return `exit status ${status}`;
-      }
-      return undefined;
+        );
+      const children = tasks.map(start);
+      const unfollow =
+        tasksOfLoad
+        && sys.net.workloads?.followLoad(plan.name, (load, isInForce) => {
+          for (const task of tasksOfLoad(load, isInForce, sys.draws.word())) {
+            if (sys.canFork) children.push(start(task));
+          }
+        });
+      if (unfollow) sys.onEnd(unfollow);
+      let status = 0;
+      for (const child of children) status ||= yield* child.wait();
+      unfollow?.();
+      return status === 0 ? undefined : `exit status ${status}`;
     },
   };
 }

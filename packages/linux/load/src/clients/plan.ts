@@ -18,6 +18,8 @@ export interface ProtocolOperation {
   readonly password: string;
   readonly address: string;
   readonly path: string;
+  /** For maintenance: a command of Redis. */
+  readonly command?: string;
   /** The parameters of its URL. */
   readonly options?: Readonly<Record<string, string>>;
   /** The names of those that have no effect. */
@@ -79,6 +81,7 @@ export type Transport =
 
 /** The operation that reads a member's own replica after the work, in place of `read`. */
 export const FINAL_READ = 'final-read';
+export const MAINTENANCE = 'maintenance';
 
 export interface OperationPlan {
   /** `read`, a change of the data type, `transaction`, or a name from the user's model. */
@@ -102,6 +105,7 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly name: string;
   readonly data: DataTypeName;
   readonly operations: readonly OperationPlan[];
+  readonly maintenance?: readonly OperationPlan[];
   /** Empty if the operations name their servers themselves. */
   readonly targets: readonly string[];
   /** For `accounts`, their names. */
@@ -168,7 +172,7 @@ export function fillPlaceholders(text: string, valueOf: (name: string) => string
 /** Whether the operation's texts hold that placeholder. A function gets all values, and is taken to use them. */
 export function usesPlaceholder({ transport }: OperationPlan, name: string): boolean {
   const isImplied = name === 'value' || (name === 'key' && !(transport as ProtocolOperation).options?.['queue']);
-  if (transport.kind === 'protocol' && isImplied) return true;
+  if (transport.kind === 'protocol' && transport.command === undefined && isImplied) return true;
   const text = JSON.stringify(transport);
   const filled = (value: string): string => fillPlaceholders(text, (each) => (each === name ? value : ''));
   return transport.kind === 'function' || filled('a') !== filled('b');

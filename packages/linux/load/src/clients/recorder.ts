@@ -21,6 +21,9 @@ const HISTORY_LENGTH_MAX = 16 * 1_048_576;
 export class Recorder {
   readonly operations: ClientOperation[] = [];
   calibration: CalibrationResult | undefined;
+  /** Those of the plan, and the new lists of surges. */
+  readonly keys: string[];
+  hasSurged = false;
   private length = 0;
   private invoked = 0;
   private handedOver = 0;
@@ -28,10 +31,17 @@ export class Recorder {
   constructor(
     private readonly plan: ClientsPlan,
     readonly exchanges = new Exchanges(plan),
-  ) {}
+  ) {
+    this.keys = [...plan.keys];
+  }
 
   get isFull(): boolean {
     return this.length > HISTORY_LENGTH_MAX;
+  }
+
+  /** A surge ends here, which leaves room for the workload's own operations. */
+  get isHalfFull(): boolean {
+    return this.length > HISTORY_LENGTH_MAX / 2;
   }
 
   /** Returns the operation once it has ended. The caller records it. */
@@ -68,17 +78,18 @@ export class Recorder {
 
   /** All that is recorded so far, and the latest final reads. */
   history(unfinished: Unfinished | undefined, finalReads?: LastReads): ClientHistory {
-    const { data, name, keys, roundNs, timeoutNs, leaseNs } = this.plan;
+    const { data, name, roundNs, timeoutNs, leaseNs } = this.plan;
     const operations = [...this.operations, ...(finalReads?.operations ?? [])].sort((a, b) => a.end - b.end);
     return {
       data,
       name,
-      keys,
+      keys: this.keys,
       roundNs,
       timeoutNs,
       ...(leaseNs !== undefined && { leaseNs }),
       operations,
       exchanges: this.exchanges.samples(),
+      ...(this.hasSurged && { hasSurged: true }),
       ...(this.calibration && { calibration: this.calibration }),
       ...(unfinished !== undefined && { unfinished }),
       ...(finalReads?.settling && { settling: finalReads.settling }),

@@ -1,6 +1,6 @@
 // What clients need of the place where they run: a process in the lab, or the process of a test.
 
-import { type ReadOrder, bytesOf } from '@netreel/process';
+import { type AddedLoad, type ReadOrder, bytesOf } from '@netreel/process';
 import { toBase64 } from '@netreel/programs';
 import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
@@ -33,6 +33,11 @@ export function filledFor(call: Call, plan: ClientsPlan, text: string): string {
   return fillPlaceholders(text, (name) => values[name]!);
 }
 
+export type Task = (own: ClientRuntime) => Operation<void>;
+
+/** The further tasks that a fault calls for. Their draws follow from `seed`. */
+export type TasksOfLoad = (load: AddedLoad, isInForce: () => boolean, seed: number) => readonly Task[];
+
 export interface ClientRuntime {
   /** The clock of timers, which a fault may make wrong. */
   now(): SimTime;
@@ -44,7 +49,7 @@ export interface ClientRuntime {
   /** Ends the sessions that `send` has kept open. */
   closeSessions?(): Operation<void>;
   /** Runs all tasks at the same time. Returns how one was ended, unless all came to their end. */
-  together(tasks: readonly ((own: ClientRuntime) => Operation<void>)[]): Operation<string | undefined>;
+  together(tasks: readonly Task[], tasksOfLoad?: TasksOfLoad): Operation<string | undefined>;
   /** When each fault that is in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   caveat(kind: CaveatKind, detail: string): void;

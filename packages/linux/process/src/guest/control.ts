@@ -31,6 +31,8 @@ export interface ProcessControl extends Sys, Omit<PidEntry, 'onEnd'> {
   newCpuMeter(cutOffs: CutOffs): CpuMeter | undefined;
   /** Takes the CPU time of a child of `runAtOnce` while its parent waits, if computing is measured. */
   readonly cpuPayer: CpuSink | undefined;
+  /** 0 unless a fault stalls single threads of its container. */
+  readonly longestStallNs: number;
   /** Defined while somebody observes the computing that takes no time. */
   freeCpuSink(isBuiltIn?: boolean): CpuSink | undefined;
   /** Whether it began with this signal ignored. */

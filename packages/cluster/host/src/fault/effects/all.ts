@@ -10,10 +10,11 @@ import { NAME_EFFECTS, type NameEffect } from './names.js';
 import { ROUTER_EFFECTS, type RouterEffect } from './router.js';
 import { ALWAYS_PPM } from './spelling.js';
 import { TRAFFIC_EFFECTS, type TrafficEffect } from './traffic.js';
+import { WORKLOAD_EFFECTS, type WorkloadEffect } from './workloads.js';
 
 export type { NameEffect, TrafficEffect };
 /** What happens to the machines in a rule's `from`. */
-export type MachineEffect = HostEffect | ClockEffect | ContainerEffect | FileEffect | RouterEffect;
+export type MachineEffect = HostEffect | ClockEffect | ContainerEffect | FileEffect | RouterEffect | WorkloadEffect;
 export type FaultEffect = TrafficEffect | NameEffect | MachineEffect;
 
 /** The effect of one kind. */
@@ -27,6 +28,7 @@ const EFFECTS: Declarations<FaultEffect> = {
   ...CONTAINER_EFFECTS,
   ...FILE_EFFECTS,
   ...ROUTER_EFFECTS,
+  ...WORKLOAD_EFFECTS,
 };
 
 export const declarationOf = ({ kind }: FaultEffect): Declaration<FaultEffect> =>

@@ -35,6 +35,8 @@ export type ContainerEffect =
     }
   /** A container's programs wait so long before each turn. */
   | { readonly kind: 'slow'; readonly container: string; readonly delayNs: number }
+  /** Single threads of a container's real programs lose the processor, for `delayNs` at most. */
+  | { readonly kind: 'stall'; readonly container: string; readonly delayNs: number }
   | { readonly kind: 'slow-start'; readonly container: string; readonly delayNs: number }
   | { readonly kind: 'start-order'; readonly containers: readonly string[] }
   /** The file calls of a container, or of all if the name is empty, fail; or each sync takes `delayNs`. */
@@ -101,6 +103,12 @@ export const CONTAINER_EFFECTS: Declarations<ContainerEffect> = {
   'slow': {
     words: ({ container, delayNs }) => `container ${container} slow by ${writeDuration(delayNs)}`,
     written: ({ container, delayNs }) => ({ slow: container, by: writeDuration(delayNs) }),
+    isLostInCopy: true,
+    isBearable: true,
+  },
+  'stall': {
+    words: ({ container, delayNs }) => `threads of ${container} stall for up to ${writeDuration(delayNs)}`,
+    written: ({ container, delayNs }) => ({ stall: container, by: writeDuration(delayNs) }),
     isLostInCopy: true,
     isBearable: true,
   },

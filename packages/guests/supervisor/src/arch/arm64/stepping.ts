@@ -1,4 +1,4 @@
-// What the search for spins needs to know of arm64.
+// What stalls and the search for spins need to know of arm64.
 
 import type { Departure, SteppedThread } from '../../real/stepping.js';
 import type { Stepping } from '../contract.js';
@@ -7,6 +7,9 @@ import { INSTRUCTION_BYTES, REGISTER, VECTORS_AT, ZERO_REGISTER } from './regist
 
 /** SVC, BRK and their relatives. */
 const raisesException = encoding('11010100');
+/** BL; BLR. */
+const calls = [encoding('100101'), encoding('1101011 0 0 01 11111')];
+const BRK = Buffer.from('000020d4', 'hex');
 /** STXR and STLXR; STXP and STLXP. */
 const storesExclusive = encoding('.. 001000 0 0 0');
 const storesExclusivePair = encoding('1. 001000 0 0 1');
@@ -14,6 +17,9 @@ const storesExclusivePair = encoding('1. 001000 0 0 1');
 const computesInMemory = encoding('.. 111 0 00 .. 1 ..... 0 ... 00');
 
 export const stepping: Stepping = {
+  breakpoint: { code: BRK, advanceBytes: 0 },
+  endOf: ({ instruction }, address) =>
+    calls.some((isCall) => isCall(wordOf(instruction))) ? address + INSTRUCTION_BYTES : undefined,
   step(thread) {
     const word = wordOf(thread.instruction);
     if (word === 0 || raisesException(word)) return 'computes';

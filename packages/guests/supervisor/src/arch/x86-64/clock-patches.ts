@@ -15,7 +15,7 @@ import { JUMP, jumpOver, machineCode } from './machine-code.js';
 import { CHECK_READINGS, TAKE_READING } from './vdso.js';
 
 const STOPS_BEFORE_PATCH = 64;
-const TRAMPOLINE: Source = { label: '[trampoline]' };
+const TRAMPOLINE: Source = { label: '[trampoline]', readsClockPage: true };
 const JMP = { opcode: 0xe9, bytes: 5 } as const;
 const RDTSC_BYTES = 2;
 const SITE_BYTES_MAX = 16;

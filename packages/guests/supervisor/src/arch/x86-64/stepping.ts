@@ -1,4 +1,4 @@
-// What the search for spins needs to know of x86-64.
+// What stalls and the search for spins need to know of x86-64.
 
 import type { Stepping } from '../contract.js';
 import { EXTENDED_VECTORS_AT, REGISTER } from './registers.js';
@@ -6,6 +6,9 @@ import { settleCounters } from './spin-counters.js';
 
 const PUSHF = '9c';
 const SYSCALL = '0f05';
+/** A near call, direct or indirect. */
+const CALL = /^(?:3e|67|f2)?(?:4.)?(?:e8|ff[159d][0-7])/;
+const REPEATED_STRING = /^(?:66)?f[23](?:66)?(?:4.)?a[4-7a-f]/;
 /** The x87 and SSE registers. */
 const VECTORS_AT = { legacy: 32, legacyEnd: 416 } as const;
 
@@ -20,6 +23,13 @@ const IDEMPOTENT = new RegExp(
 );
 
 export const stepping: Stepping = {
+  breakpoint: { code: Buffer.of(0xcc), advanceBytes: 1 },
+  endOf(thread, address) {
+    const { instruction, registers } = thread;
+    if (CALL.test(instruction)) return Number(thread.read(registers.get(REGISTER.RSP), 8).readBigInt64LE());
+    const repeated = REPEATED_STRING.exec(instruction);
+    return repeated === null ? undefined : address + repeated[0].length / 2;
+  },
   step(thread) {
     const { instruction } = thread;
     const showsTrapFlag = instruction.startsWith(PUSHF) || instruction.startsWith(SYSCALL);

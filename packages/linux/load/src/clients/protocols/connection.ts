@@ -14,6 +14,8 @@ export interface Order {
   /** Of the set, queue, stream or node that holds the values. */
   readonly name: string;
   readonly value: string;
+  /** Maintenance has its own command. */
+  readonly command?: string | undefined;
   readonly user: string;
   readonly password: string;
   readonly path: string;

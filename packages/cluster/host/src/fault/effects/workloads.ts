@@ -1,0 +1,28 @@
+// What happens to the clients of checked workloads.
+
+import type { AddedLoad } from '@netreel/process';
+import { writeDuration } from '@netreel/sim';
+import { counted } from '@netreel/text';
+import type { Declarations } from './declaration.js';
+
+export type WorkloadEffect = AddedLoad & { readonly workload: string };
+
+export const WORKLOAD_EFFECTS: Declarations<WorkloadEffect> = {
+  surge: {
+    words: ({ workload, clients, operations }) =>
+      `workload ${workload} has ${counted(clients, 'more client')} for ${counted(operations, 'operation')}`,
+    written: ({ workload, clients, operations, everyNs, keys }) => ({
+      surge: workload,
+      clients,
+      operations,
+      every: writeDuration(everyNs),
+      keys,
+    }),
+    isBearable: true,
+  },
+  maintain: {
+    words: ({ workload, everyNs }) => `workload ${workload} has maintenance every ${writeDuration(everyNs)}`,
+    written: ({ workload, operations, everyNs }) => ({ maintain: workload, operations, every: writeDuration(everyNs) }),
+    isBearable: true,
+  },
+};

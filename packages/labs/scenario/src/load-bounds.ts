@@ -1,0 +1,40 @@
+// How much load a search may add to a checked workload, without breaking its assumptions or overtaxing its checker.
+
+import { DATA_TYPES } from '@netreel/checkers';
+import { type ClientsPlan, usesPlaceholder } from '@netreel/load';
+import type { LoadBounds, WorkloadCheck } from '@netreel/world';
+
+/** A burst has this many times the workload's own operations, so that its cost follows that of the scenario. */
+const FACTOR = 4;
+const OPERATIONS_MAX = { usual: 1000, byCommands: 100, withGrowingReads: 500 } as const;
+/** The search for a linearization grows exponentially with the operations that overlap. */
+const CLIENTS_MAX = { usual: 10, linearizable: 4 } as const;
+const HOT_KEYS_MAX = 4;
+
+/** `createsLists`: its transactions make any list that they append to. */
+export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLists: boolean): LoadBounds {
+  const { operations, maintenance, clients, group, data } = plan;
+  const wanted = FACTOR * clients * Math.ceil(plan.forNs / plan.roundNs);
+  const boundOf = (all: typeof operations): number =>
+    Math.min(
+      wanted,
+      OPERATIONS_MAX[all.some(({ transport }) => transport.kind === 'command') ? 'byCommands' : 'usual'],
+    );
+  // A lone client may rely on being alone, and numbered ones on their accounts or files.
+  const takesClients =
+    (clients > 1 || group !== undefined)
+    && plan.pause === undefined
+    && !operations.some((each) => usesPlaceholder(each, 'client'))
+    && !/\$\{?client\b/.test(JSON.stringify(plan.session ?? ''));
+  const hasLists = DATA_TYPES[data].operationsPerKey !== undefined;
+  const hasGrowingReads = hasLists
+    ? !createsLists
+    : (data === 'set' || data === 'list') && operations.some(({ type, weight }) => type === 'read' && weight > 0);
+  const hasHotKeys = hasLists ? createsLists : plan.keys.length > 1;
+  return {
+    clients: takesClients ? CLIENTS_MAX[check.name === 'linearizable' ? check.name : 'usual'] : 0,
+    operations: Math.min(boundOf(operations), hasGrowingReads ? OPERATIONS_MAX.withGrowingReads : Infinity),
+    keys: hasHotKeys ? Math.min(plan.keys.length, HOT_KEYS_MAX) : 0,
+    maintenance: maintenance === undefined ? 0 : boundOf(maintenance),
+  };
+}

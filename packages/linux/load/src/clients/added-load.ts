@@ -1,0 +1,61 @@
+// Runs a workload's clients together with its maintenance, and with the clients that the fault `surge` adds.
+
+import { type ClientOperation, DECLINED, type Unfinished } from '@netreel/checkers';
+import type { Surge } from '@netreel/process';
+import { MICROSECOND, MILLISECOND, type Operation, RandomStream, pausedNs } from '@netreel/sim';
+import { Maintenance, drawPause } from './maintenance.js';
+import type { ClientsPlan } from './plan.js';
+import type { Recorder } from './recorder.js';
+import type { ClientRuntime, Task } from './runtime.js';
+
+/** Carries out the next operation of one client. */
+export type Turn = (runtime: ClientRuntime) => Operation<ClientOperation>;
+
+export interface Work {
+  readonly tasks: readonly Task[];
+  /** Called once for each surge. The result makes one of its clients. */
+  clientsOf(surge: Surge): (client: number, draws: RandomStream) => Turn;
+}
+
+/** An added client waits so long after an error, or a stopped server would use up the surge at once. */
+const BACK_OFF_NS = 250 * MILLISECOND;
+
+/** Returns why the workload cannot go on. */
+export function* runWork(
+  runtime: ClientRuntime,
+  plan: ClientsPlan,
+  recorder: Recorder,
+  work: Work,
+): Operation<Unfinished | undefined> {
+  const endsAt = runtime.now() + plan.forNs + pausedNs(plan.pause);
+  let lastClient = plan.group ? 2 : plan.clients;
+  const maintenance = plan.maintenance && new Maintenance(plan, ++lastClient, endsAt);
+
+  const tasksOf = (surge: Surge, isInForce: () => boolean, seed: number): Task[] => {
+    const newClient = work.clientsOf(surge);
+    let left = surge.operations;
+    recorder.hasSurged = true;
+    return Array.from({ length: surge.clients }, () => {
+      const draws = new RandomStream(seed, `client/${++lastClient}`);
+      const takeTurn = newClient(lastClient, draws);
+      return function* (own) {
+        for (let restNs = 0; ;) {
+          const pauseNs = Math.min(restNs + drawPause(draws, surge.everyNs), endsAt - own.now());
+          yield* own.sleep(Math.max(MICROSECOND, pauseNs));
+          if (own.now() >= endsAt || !isInForce() || recorder.isHalfFull || left-- <= 0) return;
+          const { outcome, reason } = yield* takeTurn(own);
+          restNs = outcome === 'ok' || reason === DECLINED ? 0 : BACK_OFF_NS;
+        }
+      };
+    });
+  };
+
+  const tasks: readonly Task[] = maintenance ? [...work.tasks, (own) => maintenance.run(own)] : work.tasks;
+  const ended = yield* runtime.together(tasks, (load, isInForce, seed) => {
+    if (load.kind === 'surge') return tasksOf(load, isInForce, seed);
+    if (maintenance === undefined) runtime.caveat('no-effect', `workload ${plan.name} lists no maintenance`);
+    maintenance?.hasten(load, isInForce, seed);
+    return [];
+  });
+  return ended === undefined ? undefined : { kind: 'a client was ended', detail: ended };
+}
