@@ -6,16 +6,19 @@ import {
   type Application,
   type Budget,
   GRAIN_NS,
+  type Moment,
   type Pattern,
   REVERSIBLE_OPERATIONS,
   type Step,
   type TargetGroup,
+  hasFaults,
   kindsFor,
 } from '@netreel/world';
 import type { FaultSpan } from './fault-span.js';
 import { withInventory } from './inventory.js';
 import type { SurveyResult } from './survey.js';
 import { type TargetChoice, chooseTargets } from './targets.js';
+import { describeVariations, variationsOf } from './variations.js';
 
 /** What the file says, and what its runs without faults have shown. */
 export interface ApplicationFacts {
@@ -25,6 +28,9 @@ export interface ApplicationFacts {
   readonly span: FaultSpan;
   readonly survey: SurveyResult;
   readonly hasPrograms: boolean;
+  /** Whether programs ran that are no imitations, and what they did. */
+  readonly ranPrograms: boolean;
+  readonly moments: readonly Moment[];
   /** The names of outside services. */
   readonly outside: readonly string[];
 }
@@ -63,7 +69,11 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
   const withTargets = base.hosts.filter((host) => choice.targets.some((target) => target.host === host));
   const isNarrow = stated.targets !== undefined || (hasPrograms && withTargets.length > 0);
   const ownHosts = (isNarrow ? withTargets : base.hosts).filter((host) => !choice.sparedHosts.has(host));
+  const variations = variationsOf(stated, steps, choice, facts.moments);
   const application: Application = {
+    ...(facts.ranPrograms && Object.values(variations).flat().length > 0 && { variations }),
+    hasRealPrograms: inventory.residents.some(({ isReal }) => isReal),
+    aimsCrashes: facts.ranPrograms && stated['aimed-crashes'],
     ownHosts,
     healedAt,
     hasPrograms,
@@ -175,16 +185,16 @@ function timesOf(
   return { between, lastingNs, healedAt, longerWaitNs: Math.max(Math.ceil(down(lackingNs) / SECOND), 0) * SECOND };
 }
 
-function notesOf(
-  { targets, spared }: TargetChoice,
-  { between, application, kinds, operations, steps }: Budget,
-): string[] {
-  if (kinds.length + operations.length + steps.length === 0) return ['nothing is drawn: the runs differ only in seeds'];
+function notesOf({ targets, spared }: TargetChoice, budget: Budget): string[] {
+  const { between, application } = budget;
   const list = (names: readonly string[]): string => {
     const unique = [...new Set(names)];
     const more = unique.length - NAMES_SHOWN;
     return unique.slice(0, NAMES_SHOWN).join(', ') + (more > 0 ? ` and ${more} more` : '');
   };
+  const { variations } = application!;
+  const varied = variations ? [`some runs have ${describeVariations(variations, list).join('; ')}`] : [];
+  if (!hasFaults(budget)) return variations ? varied : ['nothing is drawn: the runs differ only in seeds'];
   const reasons = [...new Set(spared.values())].map(
     (reason) =>
       `${list([...spared].filter(([, each]) => each === reason).map(([{ reference }]) => reference))} (${reason})`,
@@ -195,5 +205,6 @@ function notesOf(
       between[0],
     )} on, and are over at ${writeDuration(application!.healedAt)}`,
     ...(reasons.length === 0 ? [] : [`spared: ${reasons.join('; ')}`]),
+    ...varied,
   ];
 }

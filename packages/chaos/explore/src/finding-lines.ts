@@ -12,6 +12,7 @@ const DETAIL_MAX = 2000;
 const AS_FOUND = {
   repetition: 'it did not happen again, since computing is measured',
   attribution: 'there was no time to shrink it or to try it without known bugs',
+  timing: "it needs this run's exact timing, so Docker's known bugs were neither blamed nor ruled out",
   storm: 'the storm ended the run before its other checks, and is too costly to shrink',
 };
 

@@ -6,9 +6,11 @@ import { writeUserFile } from '@netreel/errors';
 import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netreel/scenario';
 import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
+import { withoutKeys } from '@netreel/world';
 import { scheduleLines, scheduleOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
 import type { Finding } from './triage.js';
+import { isVaried } from './variations.js';
 import { type WrittenScenario, writeScenario } from './written.js';
 
 export class FindingWriter {
@@ -25,7 +27,10 @@ export class FindingWriter {
     const name = this.nameOf({ ...finding, failure });
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
-    const content = movedTo(file, this.scenario, this.written.with(trial, seed), this.written.files);
+    const whole = this.written.with(trial, seed);
+    // The search has not judged these bounds, and the file has to pass once the cause is fixed.
+    const judged = isVaried(trial) ? withoutKeys(whole, 'availability') : whole;
+    const content = movedTo(file, this.scenario, judged, this.written.files);
     const scenario = writeScenario(content, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),

@@ -1,5 +1,6 @@
 // The containers and services of a running lab. Command lines do not name those that come from compose and stack files.
 
+import { isOfRealImage } from '@netreel/engine';
 import { serviceNamesOf } from '@netreel/host';
 import { isClusterHost } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
@@ -16,6 +17,8 @@ export interface Resident {
   readonly names: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly isRunning: boolean;
+  /** It runs a real image. */
+  readonly isReal: boolean;
   /** It was started with `--rm`. */
   readonly isRemovedAtExit: boolean;
 }
@@ -27,7 +30,7 @@ export interface Inventory extends Pick<Cluster, 'containers' | 'services'> {
 export function inventoryOf(fold: LabFold): Inventory {
   const hosts = fold.hosts().filter(({ node }) => isClusterHost(fold.lab.nodes[node]!));
   const rows = hosts.flatMap(({ name: host, tables }) =>
-    [...tables.engine.containers.values()].map((row) => ({ host, row })),
+    [...tables.engine.containers.values()].map((row) => ({ host, row, isReal: isOfRealImage(tables.engine, row) })),
   );
   const containers = rows
     .filter(({ row }) => row.status === 'running' && row.binding === 'open')
@@ -46,8 +49,9 @@ export function inventoryOf(fold: LabFold): Inventory {
     // A task that has ended was replaced.
     residents: rows
       .filter(({ row }) => row.binding === 'open' || row.status === 'running')
-      .map(({ host, row }) => ({
+      .map(({ host, row, isReal }) => ({
         host,
+        isReal,
         reference: referenceOf(row),
         names: [row.name, ...serviceNamesOf(row.spec.labels)],
         labels: row.spec.labels,

@@ -3,7 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
 import { MINUTE, hasRealImages } from '@netreel/sim';
-import type { Budget, Moment } from '@netreel/world';
+import { type Budget, type Moment, hasFaults } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
 import { type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from './verdict.js';
@@ -68,10 +68,12 @@ export async function prepare(
     span: room,
     survey: survey!,
     hasPrograms,
+    ranPrograms: baseline.ranPrograms === true,
+    moments,
     outside,
   });
   notes.forEach(notice);
-  if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds?.length !== 0) {
+  if (!hasFaults(budget) && budget.application?.variations === undefined && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
   if (longerWaitNs > 0) written.lengthenWait(longerWaitNs);

@@ -5,6 +5,7 @@ import { Deadline } from './deadline.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
+import { isVaried, withBoundsUnjudged } from './variations.js';
 import { type FailureSignature, type Verdict, isSame, isTimedOut } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
@@ -31,7 +32,12 @@ export class ScheduleRunner {
   }
 
   /** Undefined if the run is not wanted any more, or the deadline comes first. */
-  async run(trial: Trial, { isWanted, phases = [], ...options }: RunOptions = {}): Promise<Report | undefined> {
+  async run(trial: Trial, options: RunOptions = {}): Promise<Report | undefined> {
+    const report = await this.reportOf(trial, options);
+    return report === undefined || 'refused' in report || !isVaried(trial) ? report : withBoundsUnjudged(report);
+  }
+
+  private async reportOf(trial: Trial, { isWanted, phases = [], ...options }: RunOptions): Promise<Report | undefined> {
     const job: Job = { scenario: this.written.with(trial, this.written.seed), files: this.written.files,
       ...options, ...(phases.length === 0 ? {} : { phases }) };
     const key = ResultCache.keyOf(job);

@@ -60,7 +60,7 @@ export interface FindingRecord extends Failure {
   readonly foundAfterRuns: number;
   readonly shrinkRuns: number;
   /** The step that time did not suffice for, or why it was left out. Without attribution, `bugs` says nothing. */
-  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm';
+  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm' | 'timing';
 }
 
 const folderOf = (home: string): string => join(home, 'explore', 'searches');

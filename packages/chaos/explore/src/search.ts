@@ -2,14 +2,15 @@
 // generations and in the order of seeds, so the same seeds find the same on any number of workers.
 
 import type { ScenarioSource } from '@netreel/scenario';
-import { RandomStream, writeDuration } from '@netreel/sim';
+import { writeDuration } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
-import { type Budget, type Plan, type Trial, drawPlan, sweepPlan } from '@netreel/world';
+import { type Budget, type Trial, aimOf, testsSyncs, variationOf } from '@netreel/world';
 import { Deadline } from './deadline.js';
 import type { FaultSpan } from './fault-span.js';
 import { FINE_GENERATION_PART, fineSeries, isFineGeneration } from './fine-runs.js';
 import { Aims } from './guidance/aims.js';
 import { Corpus } from './guidance/corpus.js';
+import { type Planner, openingRunsOf, programPlanner, randomPlan } from './guidance/program-planner.js';
 import { withInventory } from './inventory.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import { prepare } from './preparation.js';
@@ -52,17 +53,13 @@ const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
 /** Trials in a generation: few at first, for quick feedback, then an eighth of all so far, for many workers. */
 const GENERATION = { least: 20, most: 320, part: 8 } as const;
 
-/** Until the sweep of single long faults is done, it has one schedule in this many. */
-const SWEEP_ONE_IN = 4;
-
-/** `isFirst`: the schedule is the first in its lab, so it can repeat the past of another. */
-type Planner = (seed: number, isFirst: boolean) => Plan;
-
 export class Search {
   /** Of all runs so far. */
   caveats: readonly CaveatGroup[] = [];
   /** The schedules that count: with `stopAtFirst`, none behind the one that failed. */
   runs = 0;
+  /** By its key under `explore`: the runs that had a variation. */
+  readonly varied: Record<string, number> = {};
   private readonly deadline: Deadline;
   private readonly corpus = new Corpus();
   private readonly aims = new Aims();
@@ -106,6 +103,11 @@ export class Search {
       writeDuration(graceNs)} more; with explore.quiet that is a finding`);
   }
 
+  /** By check: the runs that exceeded its bound under a variation. */
+  get unjudged(): ReadonlyMap<string, number> {
+    return this.triage.unjudged;
+  }
+
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
   async undisturbed(): Promise<Verdict | undefined> {
     const startedMs = performance.now();
@@ -139,16 +141,17 @@ export class Search {
     this.firstSeed = seeds.from;
     triage.begin(budget, found);
     if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.trial, bugs: triage.bugs }, baseline);
-    for (let from = seeds.from, generation = 0; from < end && !this.isOver(); generation++) {
+    const opening = this.isAimed(budget) ? openingRunsOf(budget) : 0;
+    for (let from = seeds.from, generation = opening > 0 ? -1 : 0; from < end && !this.isOver(); generation++) {
       const isFine = this.hidesInterleavings && isFineGeneration(generation);
       const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
       const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
-      const size = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
+      const size = generation < 0 ? opening : fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
       const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
       for (const outcome of outcomes) this.learn(outcome, budget);
       this.corpus.mark(this.runs);
       await triage.examine(outcomes, this.runs);
-      if (series.isPossible) length.adapt(budget.application?.hasPrograms === true);
+      if (series.isPossible && generation >= 0) length.adapt(budget.application?.hasPrograms === true);
       from = (outcomes.at(-1)?.schedules.at(-1)?.seed ?? end) + 1;
     }
     await triage.end();
@@ -178,23 +181,23 @@ export class Search {
       missedTarget === undefined || (budget.steps.length > 0 && missedTarget !== 'stopped');
     this.caveats = mergeCaveats([...this.caveats, ...verdict.caveats?.filter(isTelling) ?? []]);
     this.hidesInterleavings ||= verdict.hidesInterleavings === true;
+    for (const { steps } of schedules) {
+      const crashes = steps.flatMap((step) => aimOf(step) ?? []).some(testsSyncs) ? ['aimed-crashes'] : [];
+      for (const key of new Set([...steps.flatMap((step) => variationOf(step) ?? []), ...crashes])) {
+        this.varied[key] = (this.varied[key] ?? 0) + 1;
+      }
+    }
     this.runs += schedules.length;
     this.trials++;
   }
 
-  /** Docker's events guide the search of a cluster. Programs get the sweep, and aimed schedules in half the labs. */
+  /** Docker's events guide the search of a cluster. */
   private planner({ budget, interleaving }: Series): Planner {
-    if (this.options.unguided === true) return (seed) => drawPlan(budget, seed);
-    if (!this.isAimed(budget)) return this.corpus.planner(budget);
+    if (this.options.unguided === true) return (seed) => randomPlan(budget, seed);
+    if (!this.isAimed(budget) && budget.application?.variations === undefined) return this.corpus.planner(budget);
     // The known moments are those of coarse runs.
-    const aimed = interleaving === undefined ? this.aims.planner(budget) : undefined;
-    const { count } = this.length;
-    return (seed, isFirst) => {
-      const place = (seed - this.firstSeed + 1) / SWEEP_ONE_IN - 1;
-      const isAimed = isFirst && (count > 1 || new RandomStream(seed, 'explore/parent').chance(1, 2));
-      return (Number.isInteger(place) ? sweepPlan(budget, place, seed) : undefined)
-        ?? (isAimed ? aimed?.(seed) : undefined) ?? drawPlan(budget, seed);
-    };
+    const aims = interleaving === undefined && this.isAimed(budget) ? this.aims : undefined;
+    return programPlanner(budget, { firstSeed: this.firstSeed, aims, isSeries: this.length.count > 1 });
   }
 
   private isAimed({ application }: Budget): boolean {
@@ -227,7 +230,9 @@ export class Search {
         }
       }
     };
-    await Promise.all(Array.from({ length: this.runner.waiting }, work));
+    // A pool reorders its queue, and would make costly runs that lie behind the first failure.
+    const keepsOrder = this.options.stopAtFirst === true && openingRunsOf(budget) > 0;
+    await Promise.all(Array.from({ length: keepsOrder ? this.runner.atOnce : this.runner.waiting }, work));
     return outcomes.filter(({ schedules }) => schedules[0]!.seed <= failedAt)
       .sort((a, b) => a.schedules[0]!.seed - b.schedules[0]!.seed);
   }

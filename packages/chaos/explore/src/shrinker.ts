@@ -43,12 +43,16 @@ export class Shrinker {
     private readonly budget?: Budget,
   ) {}
 
-  /** The failing trial with only the bugs that the failure needs, possibly under another seed. */
-  async attribute(trial: Trial): Promise<Trial> {
+  /**
+   * The failing trial with only the bugs that the failure needs, possibly under another seed. Undefined for a race that
+   * no other seed has either: fixing a bug hides it only by changing the timing.
+   */
+  async attribute(trial: Trial, mayBeRace = false): Promise<Trial | undefined> {
     if (trial.bugs.length === 0) return trial;
     const fixed = { ...trial, bugs: [] };
     const without = await this.firstFailing([fixed, ...reseeded(fixed)]);
     if (without !== undefined) return without;
+    if (mayBeRace && !(await this.isRepeatable(trial))) return undefined;
     return this.follow(withFewerBugs(trial), this.fails);
   }
 

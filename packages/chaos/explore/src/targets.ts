@@ -61,17 +61,19 @@ export function chooseTargets(
 }
 
 /** `name` is a container, a service, a task's slot, or a label as `KEY=VALUE`. */
-function isNamed({ names, labels }: Resident, name: string): boolean {
+export function isNamed({ names, labels }: Resident, name: string): boolean {
   return names.includes(name) || Object.entries(labels).some(([key, value]) => `${key}=${value}` === name);
 }
 
 /** Whether a command goes on beside the later steps. */
 const lasts = ({ background, abreast, brief }: CommandStep): boolean => background && !abreast && !brief;
 
+export const hostsWorkload = ({ host, names }: Resident, step: CommandStep): boolean =>
+  step.workload !== undefined && host === step.host && names.includes(step.workload.container);
+
 /** Whether a command leaves a process in the container, which no restart would bring back. */
 function runsIn(step: CommandStep, resident: Resident): boolean {
-  if (step.workload !== undefined && resident.host === step.host && resident.names.includes(step.workload.container))
-    return true;
+  if (hostsWorkload(resident, step)) return true;
   return (
     (lasts(step) || /\bexec\s+(?:-\S+\s+)*(?:-[it]*d[it]*|--detach)\s/.test(step.command))
     && addresses(step, 'exec', resident)

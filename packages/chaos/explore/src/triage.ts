@@ -9,6 +9,7 @@ import type { ScheduleRunner } from './schedule-runner.js';
 import type { SearchOptions } from './search.js';
 import type { Schedule } from './series.js';
 import { type ShrinkHost, Shrinker } from './shrinker.js';
+import { isVaried, withoutVariations } from './variations.js';
 import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, isTimedOut } from './verdict.js';
 
 /** A failure with the smallest trial that has it. */
@@ -27,8 +28,9 @@ export interface Finding {
   readonly after: number;
   readonly shrinkRuns: number;
   /** The step that the search's time did not suffice for, or the repetition that failed under measured computing.
-   * A storm is neither attributed nor shrunk. Without attribution, `causes` says nothing. */
-  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm';
+   * A storm is neither attributed nor shrunk, nor is a race that any change of timing hides.
+   * Without attribution, `causes` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm' | 'timing';
 }
 
 /** A trial and the schedules that it got through. Only the last of them can have failed. */
@@ -55,6 +57,8 @@ export class Triage {
   readonly unexplained = new Map<FailureSignature, number>();
   /** By name: the final checks that held only after a longer wait, and in how many runs. */
   readonly late = new Map<string, number>();
+  /** By check: the runs that exceeded its bound under a variation. */
+  readonly unjudged = new Map<string, number>();
   /** The known bugs that are not fixed yet. */
   bugs: readonly string[];
   /** A final check has failed only if it also fails after so much more time. */
@@ -95,7 +99,8 @@ export class Triage {
   /** Explains the failures of a generation, those of short schedules first. `runs` have been made so far. */
   async examine(outcomes: readonly Outcome[], runs: number): Promise<void> {
     this.runs = runs;
-    const failed = outcomes
+    const plain = await Promise.all(outcomes.map((each) => this.judgeBounds(each)));
+    const failed = [...outcomes, ...plain.flat()]
       .filter(({ verdict }) => verdict.failures.length > 0)
       .sort((a, b) => a.schedules.at(-1)!.drawn - b.schedules.at(-1)!.drawn);
     for (const each of failed) if (!this.isSatisfied) await this.explain(each);
@@ -105,6 +110,16 @@ export class Triage {
     for (const suspect of this.combinations.values()) {
       if (!this.isSatisfied && suspect.trial.bugs.every((bug) => this.bugs.includes(bug))) await this.report(suspect);
     }
+  }
+
+  /** A run whose bounds were not judged is repeated without its variations. */
+  private async judgeBounds({ schedules, verdict: { unjudged = [] } }: Outcome): Promise<Outcome[]> {
+    for (const { check } of unjudged) this.unjudged.set(check, (this.unjudged.get(check) ?? 0) + 1);
+    if (unjudged.every((each) => this.isReported(each)) || this.isStopped()) return [];
+    const schedule = schedules.at(-1)!;
+    const alone = withoutVariations(schedule.alone);
+    const verdict = await this.runner.verdictOf(alone);
+    return verdict === undefined ? [] : [{ verdict, schedules: [{ ...schedule, alone, together: undefined }] }];
   }
 
   /** Tries the failed schedule alone, and only if it passes there with all that came before it in its trial. */
@@ -202,7 +217,8 @@ export class Triage {
       { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) },
       this.budget,
     );
-    const trial = await shrinker.attribute(failing);
+    const trial = await shrinker.attribute(failing, isVaried(failing));
+    if (trial === undefined) return this.reportAsFound(failure, run, failing, 'timing');
     const { bugs } = trial;
     // An interrupted attribution has not ruled out all innocent bugs.
     if (bugs.length > 0 && this.isStopped()) return;

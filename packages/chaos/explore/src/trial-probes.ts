@@ -45,7 +45,10 @@ export class TrialProbes {
     this.survey = survey && new Survey(survey, fold, maker.nodes);
     this.moments = moments && new MomentProbe([Math.max(moments[0], firstStepAt ?? 0), moments[1]]);
     if (moments !== undefined) {
-      maker.onActivity = ({ kind, host, container, label, at }) => this.noteMoment(kind, host, container, label, at);
+      maker.onActivity = (activity) => {
+        const reference = this.referenceAt(activity.host, activity.container, activity.at);
+        if (reference !== undefined) this.moments!.seeActivity(reference, activity);
+      };
     }
   }
 
@@ -95,11 +98,16 @@ export class TrialProbes {
     };
   }
 
-  /** `container` is an id or a name. */
   private noteMoment(kind: Moment['kind'], host: string, container: string, what: string, at: SimTime): void {
-    if (this.moments?.wants(at) !== true) return;
+    const reference = this.referenceAt(host, container, at);
+    if (reference !== undefined) this.moments!.see(kind, reference, what, at);
+  }
+
+  /** `container` is an id or a name. Undefined if no moments are wanted at that time. */
+  private referenceAt(host: string, container: string, at: SimTime): string | undefined {
+    if (this.moments?.wants(at) !== true) return undefined;
     const engine = this.lab.fold.host(host)?.engine;
     const row = engine?.containers.get(container) ?? engine?.containersByName.get(container);
-    if (row !== undefined) this.moments.see(kind, referenceOf(row), what, at);
+    return row && referenceOf(row);
   }
 }

@@ -14,6 +14,7 @@ import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNo
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
+import { TimeSplit } from './time-split.js';
 import { TrialProbes } from './trial-probes.js';
 import { type Failure, SIMULATOR_CHECK, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
@@ -68,6 +69,7 @@ export class TrialRun {
   private readonly names: NameCollector | undefined;
   readonly fold: LabFold;
   private probes: TrialProbes | undefined;
+  private split: TimeSplit | undefined;
   readonly subscriptions = new SubscriptionLog();
   private readonly lookaheadNs: number;
   private sink: CommitSink | undefined;
@@ -168,6 +170,7 @@ export class TrialRun {
     this.probes?.before(this.world.until, this.nextAt(), begun);
     const ending = this.step();
     this.probes?.windowEnded(this.world.until);
+    this.split?.windowEnded(this.operator, this.world.until);
     return ending;
   }
 
@@ -180,7 +183,9 @@ export class TrialRun {
     const workloadsAt = (): SimTime => this.operator.earliestStartOf(first);
     const lab = { world, maker, judge, results, subscriptions, workloadsAt };
     const watch = drill && ('legs' in drill ? new SequenceWatch(drill, lab) : new DrillWatch(drill, lab));
+    this.split = TimeSplit.ifWanted();
     const verdict = this.judgeToEnd(options, startedMs, watch);
+    this.split?.end();
     const observed = watch instanceof SequenceWatch ? { sequence: watch.observation() } : observationOf(watch);
     // A drill judges silent members itself, and the faults that a search draws need not meet an operation.
     const caveats = [...this.caveats.groups(), ...watch ? [] : workloadCaveats(scenario, results, false)];

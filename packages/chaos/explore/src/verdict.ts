@@ -41,6 +41,8 @@ export interface Failure extends FailureSignature {
 export interface Verdict {
   /** The failures in the order of the checks. */
   readonly failures: readonly Failure[];
+  /** The exceeded bounds of a run with variations, which are no failures. */
+  readonly unjudged?: readonly Failure[];
   /** The `sometimes` checks that happened in this trial, and those that did not. */
   readonly reached: readonly string[];
   readonly missed: readonly string[];

@@ -2,7 +2,16 @@
 // program prints only after a fault leads to a schedule with a second fault there.
 
 import { RandomStream } from '@netreel/sim';
-import { type Budget, type Moment, type Plan, type WrittenStep, aimOf, aimedPlan, pick } from '@netreel/world';
+import {
+  type Budget,
+  type Moment,
+  type Plan,
+  type WrittenStep,
+  aimOf,
+  aimedPlan,
+  pick,
+  testsSyncs,
+} from '@netreel/world';
 import { rankOf, sortOf } from './moments.js';
 
 interface Sample {
@@ -34,7 +43,7 @@ export class Aims {
     if (struck !== undefined) struck.strikes++;
     for (const moment of moments) {
       const entry = this.entries.get(sortOf(moment)) ?? { strikes: 0, samples: [] };
-      if (entry.samples.length === 0 && this.entries.size >= SORTS_MAX) continue;
+      if (entry.samples.length === 0 && this.entries.size >= SORTS_MAX * (testsSyncs(moment) ? 2 : 1)) continue;
       // A child passes the moments of its parent's past again.
       if (entry.samples.some((each) => each.moment.at === moment.at && each.moment.calls === moment.calls)) continue;
       entry.samples = [...entry.samples, { parent, moment }]
@@ -45,9 +54,12 @@ export class Aims {
   }
 
   /** An aimed plan for each seed, valid until the next `add`; undefined where none can be made. */
-  planner(budget: Budget): (seed: number) => Plan | undefined {
-    const all = [...this.entries.values()];
-    const kinds = [...new Set(all.map(kindOf))].map((kind) => all.filter((entry) => kindOf(entry) === kind));
+  planner(budget: Budget, atSyncs = false): (seed: number) => Plan | undefined {
+    const all = [...this.entries.values()].filter((entry) => testsSyncs({ kind: kindOf(entry) }) === atSyncs);
+    // An early answer is the more common bug, so messages get two of three crashes.
+    const kinds = [...new Set(all.map(kindOf))]
+      .flatMap((kind) => (kind === 'unsynced' ? [kind, kind] : [kind]))
+      .map((kind) => all.filter((entry) => kindOf(entry) === kind));
     return (seed) => {
       if (kinds.length === 0) return undefined;
       const stream = new RandomStream(seed, 'explore/moment');

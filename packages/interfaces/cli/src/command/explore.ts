@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { join, relative } from 'node:path';
 import { type EngineVersion, hasRealImages } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { bare } from '@netreel/world';
 import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, findingLines, slugOf, withRecordedRun,
   readSearch } from '@netreel/explore';
@@ -146,7 +147,11 @@ class Pace {
 
 function endingLines(search: Search, pace: Pace, interrupted: boolean): string[] {
   const { findings, unexplained, coverage, caveats } = search;
-  const lines = [...coverageLines(coverage), ...search.lateLines().map((line) => `! ${line}`)];
+  const varied = Object.entries(search.varied).map(([key, runs]) => `${key} in ${counted(runs, 'run')}`);
+  const lines = [...coverageLines(coverage), ...varied.length > 0 ? [`Varied: ${varied.join(', ')}`] : [],
+    ...search.lateLines().map((line) => `! ${line}`),
+    ...[...search.unjudged].map(([check, runs]) =>
+      `! ${check}: in ${counted(runs, 'run')} it was judged only without the variations`)];
   for (const [{ check, trouble }, runs] of unexplained) {
     lines.push(`  ${runs} ${runs === 1 ? 'run' : 'runs'} failed like this: ${check}: ${trouble}`);
   }
@@ -166,6 +171,7 @@ function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog
   const { findings, coverage, caveats, runs } = search;
   const { sometimes, ...covered } = coverage;
   return { search: log.id, runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
+    varied: search.varied, unjudged: Object.fromEntries(search.unjudged),
     covered, caveats, late: search.lateLines(), failures: findings.map(({ failure, trial, ...rest }, index) => {
       const { file, recordedRun } = log.findings[index]!;
       return { ...failure, ...rest, schedule: trial.meanwhile.map(bare), file: relative(process.cwd(), file),

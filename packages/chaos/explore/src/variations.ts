@@ -1,0 +1,60 @@
+// What a search may vary in a scenario beside its faults, and what it leaves unjudged in such runs.
+
+import type { ExploreShape } from '@netreel/scenario';
+import { STORM_CHECK } from '@netreel/views';
+import { type Moment, type Step, type Trial, type Variations, variationOf } from '@netreel/world';
+import type { Resident } from './inventory.js';
+import { type TargetChoice, hostsWorkload, isNamed } from './targets.js';
+import { type Failure, TIMED_OUT, type Verdict, isSame } from './verdict.js';
+
+/** `moments` are those of the run without faults. */
+export function variationsOf(
+  stated: ExploreShape,
+  steps: readonly Step[],
+  { targets, spared }: TargetChoice,
+  moments: readonly Moment[],
+): Variations {
+  const checked = steps.filter((step) => step.kind === 'command').filter(({ workload }) => workload?.bounds);
+  const workloads = checked.map(({ workload }) => ({ name: workload!.name, ...workload!.bounds! }));
+  // An embedded database runs in the container of its workload.
+  const hasWorkload = (each: Resident): boolean =>
+    checked.some((step) => hostsWorkload(each, step))
+    && stated.targets?.some((name) => isNamed(each, name)) !== false
+    && stated.hosts?.includes(each.host) !== false;
+  const containers = [...targets, ...[...spared.keys()].filter(hasWorkload)];
+  const namesOf = (residents: readonly Resident[]): string[] => [...new Set(residents.map((each) => each.reference))];
+  const syncs = moments.some(({ kind, text }) => kind === 'file' && /^called f?sync\b/.test(text));
+  return {
+    'stalls': stated.stalls ? namesOf(containers.filter(({ isReal }) => isReal)) : [],
+    'slow-syncs': stated['slow-syncs'] && syncs ? namesOf(containers) : [],
+    'surges': workloads.filter(({ clients }) => stated.surges && clients > 0),
+    'maintenance': workloads.filter(({ maintenance }) => stated.maintenance && maintenance > 0),
+  };
+}
+
+/** Such as `stalls of db` and `surges of orders`. */
+export function describeVariations(variations: Variations, list: (names: readonly string[]) => string): string[] {
+  return Object.entries({ ...variations }).flatMap(([key, subjects]) => {
+    const names = subjects.map((each) => (typeof each === 'string' ? each : each.name));
+    return names.length === 0 ? [] : [`${key} of ${list(names)}`];
+  });
+}
+
+export const isVaried = ({ meanwhile }: Trial): boolean => meanwhile.some(variationOf);
+
+export const withoutVariations = (trial: Trial): Trial => ({
+  ...trial,
+  meanwhile: trial.meanwhile.filter((step) => variationOf(step) === undefined),
+});
+
+/** A correct program may exceed a bound on latency or rate under a variation, and a checker its own. */
+export function withBoundsUnjudged(verdict: Verdict): Verdict {
+  const isBound = (failure: Failure): boolean =>
+    failure.kind === 'availability'
+    || failure.check === STORM_CHECK
+    || (failure.kind === 'workload' && failure.trouble === 'undecided')
+    || isSame(failure, TIMED_OUT);
+  const unjudged = verdict.failures.filter(isBound);
+  if (unjudged.length === 0) return verdict;
+  return { ...verdict, failures: verdict.failures.filter((each) => !isBound(each)), unjudged };
+}
