@@ -21,6 +21,7 @@ const CACHE = resolve(
   IS_FOREIGN ? ARCHITECTURE : '',
 );
 const CREATED = '2024-01-01T00:00:00Z';
+const LATER_SUITES = ['trixie', 'forky'];
 const UNUSED = [
   'usr/share/doc',
   'usr/share/man',
@@ -89,15 +90,16 @@ function build(name, below, work) {
   const without = [...NEVER, ...(recipe.without ?? []), ...below.packages];
   const packages = closureOf(recipe.debian ?? [], without, aptOptions());
   unpackPackages(packages, root, join(CACHE, 'debian'), aptOptions());
-  if (recipe.trixie) {
-    const folder = join(CACHE, 'trixie');
-    unpackPackages(recipe.trixie, root, join(folder, 'downloads'), suitePackages('trixie', ARCHITECTURE, folder));
+  for (const suite of LATER_SUITES.filter((each) => each in recipe)) {
+    const folder = join(CACHE, suite);
+    unpackPackages(recipe[suite], root, join(folder, 'downloads'), suitePackages(suite, ARCHITECTURE, folder));
   }
   if (recipe.conda) {
     installConda(join(root, 'opt/conda'), '--always-copy', '--relocate-prefix', '/opt/conda', ...recipe.conda);
   }
   if (recipe.npm) run('npm', ['install', '--prefix', root, '--no-save', '--ignore-scripts', ...recipe.npm]);
   for (const path of UNUSED) fs.rmSync(join(root, path), { recursive: true, force: true });
+  if (recipe.prepared) prepare(recipe.prepared, root);
   addFiles(recipe, root, work);
   for (const { digest } of below.layers) {
     fs.linkSync(join(below.folder, 'blobs/sha256', digest.slice(7)), join(blobs, digest.slice(7)));
@@ -109,6 +111,12 @@ function build(name, below, work) {
   };
   writeLayout(name, image, layout);
   fs.writeFileSync(join(layout, 'made.json'), JSON.stringify(image));
+}
+
+/** In namespaces of its own, the line sees the image's `/opt`, and is not root, which some programs refuse. */
+function prepare(line, root) {
+  const script = 'mount --bind opt /opt && LC_ALL=C TZ=UTC0 exec unshare --map-user=nobody sh -c "$0"';
+  run('unshare', ['--map-root-user', '--mount', `--wd=${root}`, 'sh', '-c', script, line]);
 }
 
 function addFiles(recipe, root, work) {
@@ -215,7 +223,7 @@ function compileForMusl(source, target, work) {
 }
 
 /** The account's folders are appended with their owner, so no privilege is needed. */
-function writeLayer({ account, owned = [] }, root, blobs) {
+function writeLayer({ account, owned = [], prepared }, root, blobs) {
   const file = join(blobs, 'layer');
   const tar = (id, ...words) =>
     run('tar', [
@@ -232,7 +240,7 @@ function writeLayer({ account, owned = [] }, root, blobs) {
     ]);
   tar(0, '--create', '.');
   if (owned.length > 0) {
-    const folders = ['--no-recursion', ...owned.map((path) => `.${path}`)];
+    const folders = [prepared ? '--recursion' : '--no-recursion', ...owned.map((path) => `.${path}`)];
     // Docker refuses a layer that has a path twice.
     run('tar', ['--file', file, '--delete', ...folders]);
     tar(account[1], '--append', ...folders);

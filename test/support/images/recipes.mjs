@@ -2,11 +2,13 @@
 // account, the data folder, the port and the command.
 //
 // from: the image below; debian, conda, npm: packages; without: packages left out with all that only they need;
-// trixie: packages of Debian 13, without their dependencies;
+// trixie, forky: packages of Debian 13 and 14, without their dependencies;
+// prepared: a shell line that fills the owned folders, with paths relative to the image's root;
 // account: [name, id, home]; owned: folders of that account; links: targets by path; scripts: files of `files/` by
 // path; compiled: the same for C, C# and Go sources; appended: texts by path; config: as in the OCI specification.
 
-const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+import { PATH, RELEASES, release } from './releases.mjs';
+
 const names = (...list) => Object.fromEntries(list.map((name) => [name, {}]));
 const JVM = '/usr/lib/jvm/java-17-openjdk-amd64';
 
@@ -30,13 +32,6 @@ export const NEVER = [
   'ssl-cert',
 ];
 
-/** One release of a server, for a bug that only some releases have. */
-const release = (name, version) => ({
-  from: 'base',
-  conda: [`${name}==${version}`],
-  config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: [name] },
-});
-
 /** An application from npm that keeps its data in `/data`. Its project is in `test/bench/lab`. */
 const application = (npmPackage, ...command) => ({
   from: 'node',
@@ -46,6 +41,7 @@ const application = (npmPackage, ...command) => ({
 });
 
 export const RECIPES = {
+  ...RELEASES,
   'busybox': { debian: ['busybox-static'], applets: '/bin/busybox', config: { Env: [`PATH=${PATH}`], Cmd: ['sh'] } },
   'musl': {
     from: 'busybox',
@@ -90,9 +86,6 @@ export const RECIPES = {
     debian: ['etcd-server', 'etcd-client'],
     config: { Cmd: ['etcd'], ExposedPorts: names('2379/tcp', '2380/tcp') },
   },
-  'etcd-3.4.16': release('etcd', '3.4.16'),
-  'redis-7.4.0': release('redis-server', '7.4.0'),
-  'redis-8.6.2': release('redis-server', '8.6.2'),
   'postgres': {
     from: 'base',
     debian: ['postgresql-15', 'postgresql-client-15'],
