@@ -1,11 +1,14 @@
 // Searches each scenario of cases.mjs with several seeds, and prints a table. README.md describes the method.
 
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { cpuSeconds } from '../../support/jest/cpu-time.cjs';
 import { CASES } from './cases.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
@@ -18,9 +21,11 @@ const SEED_DISTANCE = 1_000_000;
 /** These failures say that the simulator broke or was too slow, and nothing about the program. */
 const NOT_OF_THE_PROGRAM = new Set(['netreel', 'run-time']);
 
-function main() {
+async function main() {
   const options = readOptions();
-  const cases = options.correct ? correctVersions(options.cases) : options.cases;
+  const cases = options.correct ? correctVersions(options.cases) : options.cases.filter((each) => !each.isCorrectOnly);
+  if (cases.length === 0)
+    refuse(options.correct ? 'these cases have no correct version' : 'these cases need --correct');
   for (const each of cases) installPackages(dirname(join(HERE, each.file)));
   const env = {
     ...process.env,
@@ -29,14 +34,18 @@ function main() {
   };
   // The command builds itself if need be, which must not count as the time of a search.
   execFileSync(NETREEL, ['--version'], { stdio: ['ignore', 'ignore', 'inherit'] });
-  const rows = cases.map((each) => {
-    const searches = options.seeds.map((seed) => {
-      const result = search(each, seed, options, env);
+  const rows = [];
+  for (const each of cases) {
+    const searches = [];
+    for (const seed of options.seeds) {
+      let result = await search(each, seed, { ...options, stopsAtAny: !options.correct }, env);
+      const hasStoppedEarly = !options.correct && result.findings.length === 0 && result.others.length > 0;
+      if (hasStoppedEarly) result = await search(each, seed, options, env);
       process.stderr.write(`${JSON.stringify({ bug: each.name, seed, ...result })}\n`);
-      return result;
-    });
-    return { name: each.name, searches };
-  });
+      searches.push(result);
+    }
+    rows.push({ name: each.name, searches });
+  }
   process.stdout.write(options.correct ? correctTable(rows) : brokenTable(rows));
   const isWrong = ({ error, findings }) => error !== undefined || (options.correct && findings.length > 0);
   if (rows.some(({ searches }) => searches.some(isWrong))) process.exitCode = 1;
@@ -72,16 +81,20 @@ function readOptions() {
       cases: CASES.filter(({ name, group }) => only?.some((each) => each === name || each === group) ?? true),
     };
   } catch (error) {
-    process.stderr.write(`${error.message}\n${USAGE}\n`);
-    return process.exit(2);
+    return refuse(error.message);
   }
+}
+
+function refuse(reason) {
+  process.stderr.write(`${reason}\n${USAGE}\n`);
+  process.exit(2);
 }
 
 /** The bugs of one system have one correct version. */
 function correctVersions(cases) {
   const nameOf = ({ file, shared = {} }) =>
     [file.replace(/(\/scenario)?\.yaml$/, ''), ...Object.values(shared)].join(' on ');
-  const fixable = cases.filter(({ broken }) => broken !== undefined);
+  const fixable = cases.filter(({ broken, isCorrectOnly }) => broken !== undefined || isCorrectOnly);
   return [...new Map(fixable.map((each) => [nameOf(each), { ...each, name: nameOf(each), broken: {} }])).values()];
 }
 
@@ -107,10 +120,32 @@ function imageStore(names) {
   return store;
 }
 
-/** One search, in a home of its own, so that it finds no cached results. */
-function search({ file, images = [], shared, broken }, seed, { runs, correct, forExplore }, env) {
-  const from = (seed - 1) * SEED_DISTANCE + 1;
+/** Runs netreel in a home of its own, so that it finds no cached results. A finding that matches `until` ends it. */
+async function netreel(words, env, until) {
   const home = mkdtempSync(join(tmpdir(), 'netreel-bugs-'));
+  const [started, cpuBefore] = [performance.now(), cpuSeconds()];
+  const child = spawn(NETREEL, words, { env: { ...env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'pipe'] });
+  let json;
+  let lastWords = 'no result';
+  createInterface(child.stdout).on('line', (line) => {
+    if (line.startsWith('{')) json = line;
+  });
+  createInterface(child.stderr).on('line', (line) => {
+    if (line !== '') lastWords = line;
+    if (!child.killed && line.startsWith('✗ ') && until?.test(line.slice(2))) child.kill('SIGINT');
+  });
+  await once(child, 'close');
+  const times = {
+    seconds: Math.round((performance.now() - started) / 1000),
+    cpu: Math.round(cpuSeconds() - cpuBefore),
+  };
+  rmSync(home, { recursive: true, force: true });
+  return { json, lastWords, times };
+}
+
+async function search({ file, images = [], shared, broken, symptom }, seed, options, env) {
+  const { runs, correct, stopsAtAny, forExplore } = options;
+  const from = (seed - 1) * SEED_DISTANCE + 1;
   const words = [
     'explore',
     join(HERE, file),
@@ -120,21 +155,14 @@ function search({ file, images = [], shared, broken }, seed, { runs, correct, fo
     runs,
     '--json',
     '--no-record',
-    ...(correct ? [] : ['--first']),
+    ...(stopsAtAny ? ['--first'] : []),
+    ...(symptom ? ['--no-shrink'] : []),
     ...images.flatMap((name) => ['--images', `test/${name}=real`]),
     ...Object.entries({ ...shared, ...broken }).flatMap(([name, value]) => ['--var', `${name}=${value}`]),
     ...forExplore,
   ];
-  const started = performance.now();
-  const { stdout, stderr } = spawnSync(NETREEL, words.map(String), {
-    encoding: 'utf8',
-    env: { ...env, NETREEL_HOME: home },
-    maxBuffer: 1 << 28,
-  });
-  const seconds = Math.round((performance.now() - started) / 1000);
-  rmSync(home, { recursive: true, force: true });
-  const json = stdout.split('\n').findLast((line) => line.startsWith('{'));
-  if (json === undefined) return { runs: 0, seconds, findings: [], error: stderr.trim().split('\n').at(-1) };
+  const { json, lastWords, times } = await netreel(words.map(String), env, correct || stopsAtAny ? undefined : symptom);
+  if (json === undefined) return { runs: 0, ...times, findings: [], others: [], error: lastWords };
   const result = JSON.parse(json);
   const findings = result.failures.map(({ check, detail, run, schedule }) => ({
     check,
@@ -143,17 +171,20 @@ function search({ file, images = [], shared, broken }, seed, { runs, correct, fo
     runsUntilFound: Math.max(run - from + 1, 0),
     steps: schedule.filter((step) => !('seed' in step)).length,
   }));
+  const ofProgram = findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check));
+  const counts = ({ check, detail }) => symptom?.test(`${check}: ${detail}`) ?? true;
   return {
     runs: result.runs,
-    seconds,
-    findings: findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check)),
+    ...times,
+    findings: ofProgram.filter(counts),
+    others: ofProgram.filter((each) => !counts(each)),
     error: findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))?.detail,
   };
 }
 
 function brokenTable(rows) {
   return table(
-    ['Bug', 'Seeds that found it', 'Runs until found', 'Steps after shrinking', 'Seconds', 'Found by'],
+    ['Bug', 'Seeds that found it', 'Runs until found', 'CPU seconds', 'Steps after shrinking', 'Seconds', 'Found by'],
     rows.map(({ name, searches }) => {
       const firsts = searches.map(({ findings }) => findings[0]);
       const each = (field) => firsts.map((finding) => finding?.[field] ?? '-').join(', ');
@@ -161,6 +192,7 @@ function brokenTable(rows) {
         name,
         `${firsts.filter(Boolean).length} of ${searches.length}`,
         each('runsUntilFound'),
+        searches.map(({ cpu }) => cpu).join(', '),
         each('steps'),
         searches.map(({ seconds }) => seconds).join(', '),
         checksOf(searches),
@@ -171,12 +203,13 @@ function brokenTable(rows) {
 
 function correctTable(rows) {
   return table(
-    ['Correct version', 'Runs', 'Findings', 'Seconds', 'Found by'],
+    ['Correct version', 'Runs', 'CPU seconds', 'Findings', 'Seconds', 'Found by'],
     rows.map(({ name, searches }) => {
       const sum = (valueOf) => searches.reduce((total, each) => total + valueOf(each), 0);
       return [
         name,
         sum(({ runs }) => runs),
+        sum(({ cpu }) => cpu),
         sum(({ findings }) => findings.length),
         sum(({ seconds }) => seconds),
         checksOf(searches),
@@ -188,8 +221,9 @@ function correctTable(rows) {
 function checksOf(searches) {
   return [
     ...new Set(
-      searches.flatMap(({ findings, error }) => [
+      searches.flatMap(({ findings, others, error }) => [
         ...findings.map(({ check }) => check),
+        ...others.map(({ check }) => `not counted: ${check}`),
         ...(error === undefined ? [] : [`error: ${error}`]),
       ]),
     ),
@@ -201,4 +235,4 @@ function table(head, rows) {
   return [line(head), `|${'---|'.repeat(head.length)}\n`, ...rows.map(line)].join('');
 }
 
-main();
+await main();
