@@ -1,9 +1,36 @@
 // The bugs of the benchmark. Each scenario is correct as it is written, and a case sets the variables that break it.
 // `images`: the test images that it needs; `shared`: variables of both the broken and the correct version.
 // A case without `broken` has no correct version, since no package has the fix.
+// `symptom` matches the `CHECK: DETAIL` of the bug; other findings count neither as the bug nor as false.
+// A case with `isCorrectOnly` has no known bug.
 
 const planted = (system, bugs) =>
   bugs.map((bug) => ({ name: bug, group: system, file: `planted/${system}.yaml`, broken: { bug } }));
+
+/** Each row has a name that begins with the server, the buggy and the fixed version, and the symptom. */
+const releases = (group, rows) =>
+  rows.map(([name, buggy, fixed, symptom]) => ({
+    name,
+    group,
+    file: `${group}/${name}.yaml`,
+    images: [buggy, fixed].map((version) => `${name.split('-')[0]}-${version}`),
+    shared: { version: fixed },
+    broken: { version: buggy },
+    symptom,
+  }));
+
+const newest = (server, version, file) => ({
+  name: `newest-${server}`,
+  group: 'newest',
+  file,
+  images: [`${server}-${version}`],
+  shared: { version },
+  isCorrectOnly: true,
+});
+
+/** A check that fails for its history, and not for a lack of answers or of a verdict. */
+const anomaly = (check) =>
+  new RegExp(`^${check}: (?!no (first read|final read|history|setup)|nothing succeeded|a client was ended|undecided)`);
 
 /** In the order of the table. */
 export const CASES = [
@@ -56,13 +83,6 @@ export const CASES = [
     images: ['postgres'],
     broken: { 'synchronous-commit': 'off' },
   },
-  {
-    name: 'etcd-single-member',
-    group: 'published',
-    file: 'published/etcd-single-member.yaml',
-    images: ['etcd', 'etcd-3.4.16'],
-    broken: { image: 'test/etcd-3.4.16' },
-  },
   { name: 'etcd-old-leader', group: 'published', file: 'published/etcd-old-leader/scenario.yaml', images: ['etcd'] },
   {
     name: 'redis-waitaof',
@@ -77,4 +97,22 @@ export const CASES = [
     file: 'published/nats-deferred-sync/scenario.yaml',
     images: ['nats'],
   },
+  ...releases('released', [
+    ['etcd-early-answer', '3.4.16', 'bookworm', anomaly('linearizable of register')],
+    // A corrupt database fails the final reads.
+    ['sqlite-wal-reset', '3.51.2', '3.53.4', /^no-lost-writes of rows:/],
+    ['postgres-serializable', '12.3', '14.5', anomaly('serializable of lists')],
+  ]),
+  ...releases('further', [
+    // Every release refuses to start with a torn log.
+    ['redis-manifest', '7.0.0', '7.0.12', anomaly('no-lost-writes of members')],
+    ['etcd-compaction', 'bookworm', 'trixie', anomaly('linearizable of revisions')],
+    ['sqlite-savepoint', '3.49.2', '3.53.4', anomaly('no-lost-writes of orders')],
+    ['postgres-in-place', '15.8', '15.18', anomaly('no-lost-writes of indexes')],
+    ['postgres-merge-isolation', '15.17', '15.18', anomaly('snapshot-isolation of lists')],
+    ['postgres-gin-conflicts', '15.3', '15.18', anomaly('serializable of documents')],
+  ]),
+  newest('etcd', 'forky', 'further/etcd-compaction.yaml'),
+  newest('postgres', '18.6', 'released/postgres-serializable.yaml'),
+  newest('redis', '8.8.0', 'further/redis-manifest.yaml'),
 ];

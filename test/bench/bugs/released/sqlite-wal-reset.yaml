@@ -1,0 +1,33 @@
+# A checkpoint misses that a writer has reset the log, and later commits vanish.
+defaults: 3
+hosts: 1
+engine: 29
+images: real
+vars: { version: 3.53.4 }
+steps:
+  - host1: docker run -d --name db -v data:/data test/sqlite-${version} sleep infinity
+  - host1: docker exec db sqlite3 /data/db 'pragma journal_mode = wal; create table s (k, v, body)'
+  - workload:
+      name: rows
+      from: db
+      for: 10s
+      rate: 40/s
+      clients: 2
+      settle: 1s
+      session: { run: "sqlite3 -cmd '.timeout 500' /data/db", echo: .print $mark }
+      add: insert into s values ($key, $value, zeroblob($value % 3 * 4100));
+      read: { run: select v from s where k = $key;, weight: 0 }
+  - workload:
+      name: checkpoints
+      from: db
+      for: 10s
+      rate: 400/s
+      clients: 1
+      keys: [none]
+      settle: 1s
+      check: liveness
+      session: { run: "sqlite3 -cmd '.timeout 500' /data/db", echo: .print $mark }
+      increment: pragma wal_checkpoint;
+      read: { run: select 0;, weight: 0 }
+  - wait: 10s
+explore: { kinds: [], operations: [] }
