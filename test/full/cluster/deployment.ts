@@ -10,6 +10,8 @@ import { endsWithParent } from '../../../packages/io/runtime/src/servers.js';
 import { isInstalled } from '../../support/terminal.js';
 import { until } from '../../support/cluster.js';
 import { ROOT } from '../../support/command.js';
+import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { WarmProcess } from '../../support/warm/pool.js';
 
 type Strings = Readonly<Record<string, string>>;
 
@@ -83,6 +85,7 @@ export const pausing = (...steps: number[]): Strings => ({
 
 export class Deployment {
   private readonly started: Started[] = [];
+  private warm: WarmProcess | undefined;
 
   /** `folder` stands in for /etc/netreel. */
   constructor(readonly folder: string) {}
@@ -103,14 +106,31 @@ export class Deployment {
   }
 
   netreel(account: string, words: readonly string[], more: Strings = {}, machine: Machine = []): Started {
-    return this.start([...machine, join(ROOT, 'netreel'), ...words], {
+    return this.start([...machine, join(ROOT, 'netreel'), ...words], this.environmentOf(account, more));
+  }
+
+  /** Runs a command that must end with `status`. Except in `test:release` all share a process, and must not overlap. */
+  async command(status: number, account: string, words: readonly string[], more: Strings = {}) {
+    if (IS_EXHAUSTIVE) return this.netreel(account, words, more).exits(status);
+    const env = { ...process.env, ...this.environmentOf(account, more) };
+    if (!this.warm?.isAlive) {
+      this.warm?.end();
+      this.warm = new WarmProcess(env);
+    }
+    const ended = await this.warm.call({ words, cwd: process.cwd(), env });
+    if (ended.status !== status) throw new Error(`exit ${ended.status}, not ${status}:\n${ended.stderr}`);
+    return ended;
+  }
+
+  private environmentOf(account: string, more: Strings): Strings {
+    return {
       ...this.settingsOf(account),
       NETREEL_LOG: 'info',
       NETREEL_PATIENCE: 'forever',
       NETREEL_HOME: join(this.folder, 'home'),
       NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.pem'),
       ...more,
-    });
+    };
   }
 
   /** The conductor, or the agent that `account` belongs to. */
@@ -170,6 +190,7 @@ export class Deployment {
 
   async end(): Promise<void> {
     await Promise.all(this.started.map((each) => each.kill()));
+    await this.warm?.kill();
   }
 
   private shipped(name: string): string {

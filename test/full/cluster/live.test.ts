@@ -49,17 +49,20 @@ type Strings = Readonly<Record<string, string>>;
 
   const kill = (...names: string[]): Promise<unknown> => Promise.all(names.map((name) => parts.get(name)!.kill()));
 
-  const user = (words: readonly string[], more: Strings = {}, account = 'lab-user'): Started =>
-    deployment.netreel(account, words, { NETREEL_RUN: run, DOCKER_CERT_PATH: certificates, ...more });
+  const userSettings = (): Strings => ({ NETREEL_RUN: run, DOCKER_CERT_PATH: certificates });
+  const user = (words: readonly string[]): Started => deployment.netreel('lab-user', words, userSettings());
 
-  const output = async (line: string): Promise<string> => (await user(line.split(' ')).exits(0)).stdout;
+  const exits = (status: number, words: readonly string[], more: Strings = {}, account = 'lab-user') =>
+    deployment.command(status, account, words, { ...userSettings(), ...more });
 
-  const remove = (account: string): Started =>
-    user(['rm', run, '--redis', deployment.settingsOf(account)['NETREEL_REDIS']!], {}, account);
+  const output = async (line: string): Promise<string> => (await exits(0, line.split(' '))).stdout;
+
+  const remove = (status: number, account: string) =>
+    exits(status, ['rm', run, '--redis', deployment.settingsOf(account)['NETREEL_REDIS']!], {}, account);
 
   async function prepare(name: string, ...words: string[]): Promise<void> {
     run = name;
-    await user(['cluster', 'prepare', name, '--live', ...words], {}, 'operator').exits(0);
+    await exits(0, ['cluster', 'prepare', name, '--live', ...words], {}, 'operator');
   }
 
   /** The status of a Docker API call; 0 if the connection failed. */
@@ -163,12 +166,12 @@ type Strings = Readonly<Record<string, string>>;
 
   it('says which part it is waiting for, and that it can be resumed after a down without that part', async () => {
     await kill('host2');
-    const impatient = await user(['fault', 'clear'], { NETREEL_PATIENCE: '10s' }).exits(5);
+    const impatient = await exits(5, ['fault', 'clear'], { NETREEL_PATIENCE: '10s' });
     expect(impatient.stderr).toMatch(/is waiting: no answer from host2 on .*; the command may still take effect/);
     expect(await output('status')).toMatch(/^waiting +no answer from host2/m);
-    expect((await user(['down']).exits(5)).stderr).toMatch(/its run is unfinished \(no answer from host2/);
+    expect((await exits(5, ['down'])).stderr).toMatch(/its run is unfinished \(no answer from host2/);
     await kill('conductor', 'host1', 'overlay');
-    expect((await user(['status'], { NETREEL_PATIENCE: '3s' }).exits(5)).stderr).toContain('conductor of the lab shop');
+    expect((await exits(5, ['status'], { NETREEL_PATIENCE: '3s' })).stderr).toContain('conductor of the lab shop');
     await start('host1', 'host2', 'overlay', 'conductor');
     await output('fault clear');
   });
@@ -204,9 +207,9 @@ type Strings = Readonly<Record<string, string>>;
       const request = get(`https://127.0.0.1:${ports.host1}/_ping`, { ca: read('docker-ca.pem'), ...credentials });
       await expect(once(request, 'response')).rejects.toThrow();
     }
-    expect((await user(['fault', 'ls'], {}, 'host1').exits(2)).stderr).toContain('NATS');
-    expect((await remove('operator').exits(2)).stderr).toContain('shop is not down');
-    expect((await user(['reset']).exits(2)).stderr).toContain('shop is deployed');
+    expect((await exits(2, ['fault', 'ls'], {}, 'host1')).stderr).toContain('NATS');
+    expect((await remove(2, 'operator')).stderr).toContain('shop is not down');
+    expect((await exits(2, ['reset'])).stderr).toContain('shop is deployed');
     const open = deployment.service('host1', run, { NETREEL_LISTEN: `tcp://0.0.0.0:${ports.host1}` });
     expect((await open.exits(2)).log.at(-1)!['msg']).toContain('set NETREEL_TLS');
   });
@@ -215,9 +218,9 @@ type Strings = Readonly<Record<string, string>>;
     expect(await output('down')).toBe('shop is down; its history is kept\n');
     for (const part of ['host1', 'host2', 'overlay', 'conductor']) await parts.get(part)!.exits(0);
     expect(await output('verify shop')).toContain('every one equal');
-    expect((await remove('lab-user').exits(2)).stderr).toContain('Redis');
-    expect((await user(['env']).exits(3)).stderr).toContain('the run shop of NETREEL_RUN is over');
-    expect((await remove('operator').exits(0)).stdout).toBe('shop deleted\n');
+    expect((await remove(2, 'lab-user')).stderr).toContain('Redis');
+    expect((await exits(3, ['env'])).stderr).toContain('the run shop of NETREEL_RUN is over');
+    expect((await remove(0, 'operator')).stdout).toBe('shop deleted\n');
   });
 
   it('completes a fault that only some nodes had recorded when the conductor died', async () => {
@@ -228,7 +231,7 @@ type Strings = Readonly<Record<string, string>>;
     await start('host1', 'host2', 'overlay', 'conductor');
     await output('env');
     await kill('host1');
-    await user(['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '10s' }).exits(5);
+    await exits(5, ['fault', 'add', '--loss', '5%'], { NETREEL_PATIENCE: '10s' });
     const nodesWithFault = async (): Promise<unknown> =>
       (await output('events partial')).match(/^\w+(?= .* FaultAdded )/gm)?.sort();
     expect(await nodesWithFault()).toEqual(['host2', 'router']);
@@ -257,7 +260,7 @@ type Strings = Readonly<Record<string, string>>;
   });
 
   itInRelease('brings real images to its agents, and ends in good order at the limit of its history', async () => {
-    await user(['image', 'load', testImageFolders('busybox')[0]!]).exits(0);
+    await exits(0, ['image', 'load', testImageFolders('busybox')[0]!]);
     await prepare('real', '--hosts', '2', '--images', 'test/busybox=real', '--max-history', '2MB');
     await start('host1', 'host2', 'overlay', 'conductor');
     expect(await output('docker host2 run --rm test/busybox sha256sum /bin/busybox')).toMatch(/^[\da-f]{64} /);

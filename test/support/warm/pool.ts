@@ -1,6 +1,7 @@
 // The warm processes of one jest worker. They outlive test files, and end with the worker.
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -33,14 +34,15 @@ export async function callWarm(call: Call): Promise<Ended> {
   return ended;
 }
 
-class WarmProcess {
+export class WarmProcess {
   private readonly outputs = [new Output(), new Output()] as const;
   private readonly child: ChildProcess;
   private readonly channel: Socket;
 
-  constructor() {
+  /** `env` is for the variables that Node.js reads at its start. */
+  constructor(env?: NodeJS.ProcessEnv) {
     const stdio = ['ignore', ...this.outputs.map(({ descriptor }) => descriptor), 'pipe'] as const;
-    this.child = spawn(process.execPath, [...V8_FLAGS, join(__dirname, 'server.cjs')], { stdio: [...stdio] });
+    this.child = spawn(process.execPath, [...V8_FLAGS, join(__dirname, 'server.cjs')], { stdio: [...stdio], env });
     this.channel = (this.child.stdio[3] as Socket).on('error', () => undefined);
   }
 
@@ -60,6 +62,13 @@ class WarmProcess {
     child.unref();
     channel.unref();
     return { status, stdout: outputs[0].take(), stderr: outputs[1].take() };
+  }
+
+  /** Ends the process at once, and waits for it, so that its CPU time counts for the test file. */
+  async kill(): Promise<void> {
+    this.child.ref();
+    if (this.child.kill('SIGKILL')) await once(this.child, 'exit');
+    this.end();
   }
 
   end(): void {
