@@ -1,7 +1,8 @@
 // `init` and the quick drill continue copies of one start, and `init` says what happens during it.
 
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DrillReport } from '@netreel/drill';
 import { fileJournal } from '@netreel/runtime';
@@ -12,9 +13,9 @@ import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
 const HEADER = '--header=X-Token:open-sesame-1234';
-const SERVE = 'sh /notes.sh; exec httpd -f -h /data';
+const SERVE = 'exec /notes';
 /** `docker compose down` loses the anonymous volume. */
-const WEB = { ports: ['8080:80'], volumes: ['./notes.sh:/notes.sh:ro', '/data'] };
+const WEB = { ports: ['8080:80'], volumes: ['./notes:/notes:ro', '/data'] };
 
 const service = (script: string, keys = {}) => ({
   image: 'test/busybox',
@@ -24,11 +25,14 @@ const service = (script: string, keys = {}) => ({
   ...keys,
 });
 
+beforeAll(() => {
+  const source = join(__dirname, 'one-start/notes.c');
+  execFileSync('gcc', ['-static', '-s', '-D_GNU_SOURCE', '-o', join(top, 'notes'), source]);
+});
+
 async function project(services: object): Promise<ProjectFolder> {
-  const folder = new ProjectFolder(top, {
-    'compose.yaml': JSON.stringify({ services }),
-    'notes.sh': readFileSync(join(__dirname, 'one-start/notes.sh'), 'utf8'),
-  });
+  const folder = new ProjectFolder(top, { 'compose.yaml': JSON.stringify({ services }) });
+  copyFileSync(join(top, 'notes'), join(folder.path, 'notes'));
   Object.assign(folder.env, { NETREEL_IMAGE_STORE: await testImageStore('busybox'), NETREEL_BROWSER: 'none' });
   return folder;
 }
