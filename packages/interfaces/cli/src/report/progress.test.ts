@@ -3,20 +3,24 @@ import type { CommandContext } from '../command/context.js';
 import { ProgressLine } from './progress.js';
 
 const { isTTY } = process.stderr;
+let nowMs = 0;
 
+// With fake timers this file would get a context of its own, and load the whole lab again.
+beforeEach(() => {
+  jest.spyOn(Date, 'now').mockImplementation(() => nowMs);
+});
 afterEach(() => {
   process.stderr.isTTY = isTTY;
   setBusyProgramListener(undefined);
-  jest.useRealTimers();
+  jest.restoreAllMocks();
 });
 
 it('does not repeat the line of a busy service in a log', () => {
-  jest.useFakeTimers();
   process.stderr.isTTY = false;
   const lines: string[] = [];
   ProgressLine.withBusyPrograms({ raw: { err: (text: string) => lines.push(text) } } as unknown as CommandContext);
   for (let second = 1; second <= 100; second++) {
-    jest.advanceTimersByTime(1000);
+    nowMs += 1000;
     const name = second <= 50 ? 'minio' : 'java';
     reportBusyProgram({ line: `${name} is starting` });
   }
@@ -24,12 +28,11 @@ it('does not repeat the line of a busy service in a log', () => {
 });
 
 it('prints a status in a log only when it has changed', () => {
-  jest.useFakeTimers();
   process.stderr.isTTY = false;
   const lines: string[] = [];
   const progress = new ProgressLine({ raw: { err: (text: string) => lines.push(text) } } as unknown as CommandContext);
   for (const status of ['1/8', '1/8', '1/8', '2/8', '2/8']) {
-    jest.advanceTimersByTime(10_000);
+    nowMs += 10_000;
     progress.show(() => status);
   }
   expect(lines).toEqual(['1/8\n', '2/8\n']);
