@@ -6,13 +6,15 @@ import { surveyReach } from '@netreel/reach';
 import { surveyCopy } from '../../../packages/cluster/reach/src/survey.js';
 import { RestoredLab } from '../../../packages/cluster/reach/src/trace/restored-lab.js';
 import { SCENARIOS } from '../../support/command.js';
-import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { sample } from '../../support/extent.js';
 import { randomLab } from '../../support/random-lab.cjs';
 import { scenarioOf, tracedLab } from './traced-lab.js';
 
-const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 200 : 12 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: 200 }, (_, place) => place + 1);
+/** Together these have each engine, network option, chain and kind of rule. */
+const SEEDS_IN_CI = [4, 6, 10];
 
-it.each(SEEDS)('a trace is open where wget gets an answer, in the random lab %d', (seed) => {
+it.each(sample(SEEDS, SEEDS_IN_CI))('a trace is open where wget gets an answer, in the random lab %d', (seed) => {
   const { engine, lines, questions } = randomLab(seed);
   const requests = questions.map(({ host, line }) => `${host}: ${line} && echo open || echo closed`);
   const { trace, results } = tracedLab(scenarioOf(`engine: ${engine}\nhosts: 2`, [...lines, ...requests]));
