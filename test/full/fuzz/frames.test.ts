@@ -1,4 +1,4 @@
-// A million spoilt frames through a host with listeners, published ports and a tunnel: nothing throws, every loss has a
+// Many spoilt frames through a host with listeners, published ports and a tunnel: nothing throws, every loss has a
 // reason, and nothing grows without end. The same seed gives the same run.
 
 import { MILLISECOND, SECOND, type RandomStream } from '../../../packages/base/sim/src/index.js';
@@ -6,13 +6,14 @@ import {
   ETHERNET, IPV4, PROTOCOL, TCP, TCP_FLAG, checkIpv4, ipv4HeaderBytes, read16, read32, tcpHeaderBytes,
 } from '../../../packages/base/wire/src/index.js';
 import { linkOf, type KernelUnderTest } from '../../../packages/linux/kernel/src/testing.js';
+import { IS_EXHAUSTIVE } from '../../support/extent.js';
 import { mutate } from './mutate.js';
 import { IN, OUTER, frame, tcp } from './seeds.js';
 import { DOORS, HOST, PEER, TCP_PORT, targetHost } from './target.js';
 
 const SEED = 'test/full/fuzz';
-const FRAMES = 1_000_000;
-/** Between frames; together they last sixteen minutes. */
+const FRAMES = IS_EXHAUSTIVE ? 1_000_000 : 250_000;
+/** Between frames; a million last sixteen minutes. */
 const PAUSE_NS = MILLISECOND;
 const FRAMES_A_STEP = 250;
 const ANSWER_FLAGS = [TCP_FLAG.ack, TCP_FLAG.ack | TCP_FLAG.psh, TCP_FLAG.fin | TCP_FLAG.ack, TCP_FLAG.rst,
@@ -132,7 +133,7 @@ function held({ host: { kernel } }: Attack): Record<string, number> {
     neighbours, fdb };
 }
 
-describe('a million spoilt frames', () => {
+describe(`${FRAMES} spoilt frames`, () => {
   it('never throw, are counted where they are lost, and leave nothing behind', () => {
     const attack = new Attack();
     for (let part = 0; part < 10; part++) {

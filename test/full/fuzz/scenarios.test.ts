@@ -1,4 +1,4 @@
-// Thousands of scenario texts with mistakes in them: each is read, or refused with the place and the cause.
+// Many scenario texts with mistakes in them: each is read, or refused with the place and the cause.
 
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
 import { UserError } from '../../../packages/io/errors/src/user-error.js';
@@ -8,7 +8,7 @@ import { Failures } from './failures.js';
 import { anyScenarioText } from './scenario-texts.js';
 
 const SEED = Number(process.env['NETREEL_FUZZ_SEED'] ?? 1);
-const TEXTS = Number(process.env['NETREEL_FUZZ_INPUTS'] ?? (IS_EXHAUSTIVE ? 6_000 : 1_500));
+const TEXTS = Number(process.env['NETREEL_FUZZ_INPUTS'] ?? (IS_EXHAUSTIVE ? 6_000 : 500));
 
 /** `FILE:LINE:COLUMN: what is wrong`, on lines that a person can take in. */
 const USEFUL = /^[^\n]+\.yaml:\d+:\d+: \S[^]*$/;
