@@ -17,17 +17,5 @@ steps:
       session: { run: "sqlite3 -cmd '.timeout 500' /data/db", echo: .print $mark }
       add: insert into s values ($key, $value, zeroblob($value % 3 * 4100));
       read: { run: select v from s where k = $key;, weight: 0 }
-  - workload:
-      name: checkpoints
-      from: db
-      for: 10s
-      rate: 400/s
-      clients: 1
-      keys: [none]
-      settle: 1s
-      check: liveness
-      session: { run: "sqlite3 -cmd '.timeout 500' /data/db", echo: .print $mark }
-      increment: pragma wal_checkpoint;
-      read: { run: select 0;, weight: 0 }
+      maintenance: pragma wal_checkpoint;
   - wait: 10s
-explore: { kinds: [], operations: [] }
