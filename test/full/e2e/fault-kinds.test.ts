@@ -39,6 +39,9 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   slice: '{ slice: 7, container: web, for: 2s }',
   join: '{ join: 50ms, container: web, for: 2s }',
   slow: '{ slow: web, for: 2s }',
+  stall: '{ stall: web, for: 2s }',
+  surge: '{ surge: writes, operations: 20, for: 1s }',
+  maintain: '{ maintain: writes, operations: 5, for: 1s }',
   'slow-start': '{ slow-start: web, by: 1s, restart: web, for: 3s }',
   'start-order': '{ start-order: [web, box], power-loss: hosts, for: 2s }',
   disk: '{ disk: full, for: 2s }',
@@ -92,13 +95,18 @@ steps:
       rate: 1/s
       read: { client: redis://$target }
       add: { client: redis://$target }
+      maintenance: { client: redis://$target, run: ping }
   - wait: 1s
+  - fault: ${SAMPLES.surge}
+  - fault: ${SAMPLES.maintain}
   - fault: { pause: db:leader, for: 1s }
   - fault: { freeze: db:leader, for: 1s }
 `;
 
 const A_SCENARIO = 7;
-const ON_LAN = EFFECTS.filter((kind) => !isOfNat(kind));
+/** These need a workload, which the leader has, or a real image, which `examples/mixed` has. */
+const ELSEWHERE: readonly EffectName[] = ['surge', 'maintain', 'stall'];
+const ON_LAN = EFFECTS.filter((kind) => !isOfNat(kind) && !ELSEWHERE.includes(kind));
 const groups = Array.from({ length: Math.ceil(ON_LAN.length / A_SCENARIO) }, (_, place) =>
   ON_LAN.slice(place * A_SCENARIO, (place + 1) * A_SCENARIO)).concat([EFFECTS.filter(isOfNat)]);
 

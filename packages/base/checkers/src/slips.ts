@@ -104,6 +104,9 @@ function pagedRead(history: ClientHistory): string | undefined {
     const kept = acknowledged.filter(({ value }) => shown.has(canonical(value)));
     const lost = acknowledged.filter(({ value }) => !shown.has(canonical(value)));
     if (kept.length < SAMPLE_MIN || kept.length < most || lost.length < SAMPLE_MIN) return false;
+    // A limit shortens no answer below itself, once that many values are there.
+    const isFull = ({ result }: ClientOperation): boolean => itemsOf(result).length >= most;
+    if (reads.some((read) => read.start > acknowledged[most - 1]!.end && !isFull(read))) return false;
     return kept.every(({ start }) => start <= lost[0]!.end) || lost.every(({ start }) => start <= kept[0]!.end);
   };
   return keys.some(isPaged)

@@ -6,7 +6,7 @@ import { MINUTE, hasRealImages } from '@netreel/sim';
 import { type Budget, type Moment, hasFaults } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
-import { type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from './verdict.js';
+import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from './verdict.js';
 
 export interface Preparation {
   readonly budget: Budget;
@@ -91,7 +91,7 @@ function passed(verdict: Verdict | undefined, name: string, ranPrograms = false)
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }
   const isFinding = ({ check, isStep, isFinal }: Failure): boolean =>
-    isFinal !== true && check !== SIMULATOR_CHECK && (isStep === true || check === 'no-crashes' || ranPrograms);
+    isFinal !== true && check !== SIMULATOR_CHECK && (isStep === true || check === CRASH_CHECK || ranPrograms);
   const failure = verdict.failures.find((each) => isTimedOut(verdict) || !isFinding(each));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);

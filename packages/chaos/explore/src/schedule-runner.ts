@@ -6,7 +6,7 @@ import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
 import { isVaried, withBoundsUnjudged } from './variations.js';
-import { type FailureSignature, type Verdict, isSame, isTimedOut } from './verdict.js';
+import { type FailureSignature, type Verdict, isSame, isTimedOut, withoutConsequences } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
 export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments'> {
@@ -34,7 +34,8 @@ export class ScheduleRunner {
   /** Undefined if the run is not wanted any more, or the deadline comes first. */
   async run(trial: Trial, options: RunOptions = {}): Promise<Report | undefined> {
     const report = await this.reportOf(trial, options);
-    return report === undefined || 'refused' in report || !isVaried(trial) ? report : withBoundsUnjudged(report);
+    if (report === undefined || 'refused' in report) return report;
+    return withoutConsequences(isVaried(trial) ? withBoundsUnjudged(report) : report);
   }
 
   private async reportOf(trial: Trial, { isWanted, phases = [], ...options }: RunOptions): Promise<Report | undefined> {

@@ -146,7 +146,8 @@ export class Search {
       const isFine = this.hidesInterleavings && isFineGeneration(generation);
       const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
       const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
-      const size = generation < 0 ? opening : fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
+      const usual = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
+      const size = generation < 0 ? opening : generation === 0 ? usual - opening : usual;
       const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
       for (const outcome of outcomes) this.learn(outcome, budget);
       this.corpus.mark(this.runs);

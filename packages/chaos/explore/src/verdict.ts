@@ -80,10 +80,21 @@ export const TIMED_OUT: FailureSignature = { check: 'run-time', trouble: 'the ru
 /** The check that fails when an assertion of the simulator itself is broken. */
 export const SIMULATOR_CHECK = 'netreel';
 
+export const CRASH_CHECK = 'no-crashes';
+
+const SILENCES: ReadonlySet<string> = new Set(['no final read', 'nothing succeeded']);
 const LOOK_ONCE: ReadonlySet<Failure['kind']> = new Set(['step', 'eventually', 'unfinished']);
 
 export const isTimedOut = ({ failures }: Pick<Verdict, 'failures'>): boolean =>
   failures.some((each) => isSame(each, TIMED_OUT));
+
+/** A server that has crashed answers no client, which is no finding of its own. */
+export function withoutConsequences(verdict: Verdict): Verdict {
+  const { failures } = verdict;
+  const isSilence = ({ kind, trouble }: Failure): boolean => kind === 'workload' && SILENCES.has(trouble);
+  if (!failures.some(({ check }) => check === CRASH_CHECK)) return verdict;
+  return { ...verdict, failures: failures.filter((each) => !isSilence(each)) };
+}
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
   return one.check === other.check && one.trouble === other.trouble;

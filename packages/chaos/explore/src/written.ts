@@ -6,6 +6,7 @@ import { STORM_CHECK } from '@netreel/views';
 import { type Trial, type WrittenStep, asWritten } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
 import { exploreShape, hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
+import { CRASH_CHECK } from './verdict.js';
 
 type File = { readonly [key: string]: Json };
 
@@ -16,7 +17,6 @@ const DEFAULT_CHECKS: readonly Json[] = [
     .map((name) => ({ [name]: { within: `${CONVERGENCE_SECONDS}s` } })),
   { 'containers-start': { within: '25s' } }, 'unique-addresses', 'unique-names', 'no-leaks', 'deletes-stick',
   'stable-membership'];
-const CRASH_CHECK = 'no-crashes';
 
 export class WrittenScenario {
   private file: File;

@@ -4,9 +4,18 @@ import { DATA_TYPES } from '@netreel/checkers';
 import { type ClientsPlan, usesPlaceholder } from '@netreel/load';
 import type { LoadBounds, WorkloadCheck } from '@netreel/world';
 
-/** A burst has this many times the workload's own operations, so that its cost follows that of the scenario. */
-const FACTOR = 4;
-const OPERATIONS_MAX = { usual: 1000, byCommands: 100, withGrowingReads: 500 } as const;
+/** A burst has a multiple of the workload's own operations, so that its cost follows that of the scenario. */
+interface Burst {
+  readonly factor: number;
+  readonly most: number;
+}
+
+const SURGE: Burst = { factor: 4, most: 1000 };
+const SURGE_WITH_GROWING_READS: Burst = { ...SURGE, most: 500 };
+/** Maintenance also has to meet itself, with no change in between. */
+const MAINTENANCE: Burst = { factor: 8, most: 3000 };
+/** Each command starts a process. */
+const COMMANDS_MAX = 100;
 /** The search for a linearization grows exponentially with the operations that overlap. */
 const CLIENTS_MAX = { usual: 10, linearizable: 4 } as const;
 const HOT_KEYS_MAX = 4;
@@ -14,12 +23,9 @@ const HOT_KEYS_MAX = 4;
 /** `createsLists`: its transactions make any list that they append to. */
 export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLists: boolean): LoadBounds {
   const { operations, maintenance, clients, group, data } = plan;
-  const wanted = FACTOR * clients * Math.ceil(plan.forNs / plan.roundNs);
-  const boundOf = (all: typeof operations): number =>
-    Math.min(
-      wanted,
-      OPERATIONS_MAX[all.some(({ transport }) => transport.kind === 'command') ? 'byCommands' : 'usual'],
-    );
+  const own = clients * Math.ceil(plan.forNs / plan.roundNs);
+  const boundOf = (all: typeof operations, { factor, most }: Burst): number =>
+    Math.min(factor * own, all.some(({ transport }) => transport.kind === 'command') ? COMMANDS_MAX : most);
   // A lone client may rely on being alone, and numbered ones on their accounts or files.
   const takesClients =
     (clients > 1 || group !== undefined)
@@ -33,8 +39,8 @@ export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLis
   const hasHotKeys = hasLists ? createsLists : plan.keys.length > 1;
   return {
     clients: takesClients ? CLIENTS_MAX[check.name === 'linearizable' ? check.name : 'usual'] : 0,
-    operations: Math.min(boundOf(operations), hasGrowingReads ? OPERATIONS_MAX.withGrowingReads : Infinity),
+    operations: boundOf(operations, hasGrowingReads ? SURGE_WITH_GROWING_READS : SURGE),
     keys: hasHotKeys ? Math.min(plan.keys.length, HOT_KEYS_MAX) : 0,
-    maintenance: maintenance === undefined ? 0 : boundOf(maintenance),
+    maintenance: maintenance === undefined ? 0 : boundOf(maintenance, MAINTENANCE),
   };
 }

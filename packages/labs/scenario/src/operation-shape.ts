@@ -73,7 +73,7 @@ export function transportOf(
   }
   const template = templateOf({ ...written, http: http! }, defaults);
   if (typeof template === 'string') return template;
-  const hasMethod = type === 'read' || http!.trim().startsWith(template.method);
+  const hasMethod = type === 'read' || type === MAINTENANCE || http!.trim().startsWith(template.method);
   const isWhole = template.url.startsWith('http') || (written.before !== undefined && template.url.startsWith('$'));
   return hasMethod && isWhole ? { kind: 'http', ...template } : WHOLE_URL;
 }

@@ -1,4 +1,5 @@
-# A real program changes a file of its image, and serves a workload over a limited link. Checks fold the history.
+# A real program changes a file of its image, and serves a workload over a limited link while it stalls.
+# Checks fold the history.
 coordinator: false
 hosts: 2
 images: real
@@ -9,6 +10,7 @@ steps:
   - host1: docker run -d --name web -p 80:80 test/musl httpd -f -h /etc
   - host1: docker exec web sh -c 'echo x | dd of=${file} conv=notrunc && wc -c ${file}'
     title: change
+  - fault: { stall: web, by: 5ms, for: 1s }
   - workload: { name: visitors, from: host2, to: "http://host1/hosts", rate: 3/s, for: 1s }
   - wait: 1s
 never: [ContainerDied]

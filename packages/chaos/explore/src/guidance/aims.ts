@@ -26,7 +26,8 @@ interface Entry {
 }
 
 const SORTS_MAX = 2000;
-const SAMPLES_MAX = 8;
+/** The few sorts of unsynced messages are struck often, each time at another sample if possible. */
+const SAMPLES_MAX = { usual: 8, unsynced: 64 } as const;
 /** The least struck of this many random sorts is taken. */
 const TOURNAMENT = 3;
 
@@ -48,7 +49,7 @@ export class Aims {
       if (entry.samples.some((each) => each.moment.at === moment.at && each.moment.calls === moment.calls)) continue;
       entry.samples = [...entry.samples, { parent, moment }]
         .sort((a, b) => rankOf(a.moment) - rankOf(b.moment))
-        .slice(0, SAMPLES_MAX);
+        .slice(0, SAMPLES_MAX[moment.kind === 'unsynced' ? moment.kind : 'usual']);
       this.entries.set(sortOf(moment), entry);
     }
   }

@@ -11,7 +11,7 @@ const SORTS_MAX = 300;
 const SORTS_OF_SYNCS = 50;
 /** Beyond this many sorts, new ones are not told apart by state, which leaves room for other labels. */
 const STATEFUL_SORTS_MAX = 150;
-const MOMENTS_PER_SORT = 2;
+const MOMENTS_PER_SORT = { usual: 2, unsynced: 8 } as const;
 /** So much of a text goes into its label. */
 const LABEL_LENGTH = 48;
 const VERBS = {
@@ -65,7 +65,10 @@ export class MomentProbe {
     if (kept.length === 0 && this.bySort.size >= SORTS_MAX + (testsSyncs({ kind }) ? SORTS_OF_SYNCS : 0)) return;
     const text = `${VERBS[kind]} ${calls !== undefined ? start : `"${start}"`}`;
     kept.push({ kind, label, state, container, at, text, ...(calls !== undefined && { calls }) });
-    this.bySort.set(sort, kept.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, MOMENTS_PER_SORT));
+    this.bySort.set(
+      sort,
+      kept.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, MOMENTS_PER_SORT[kind === 'unsynced' ? kind : 'usual']),
+    );
   }
 
   moments(): Moment[] {

@@ -81,7 +81,11 @@ export class FoundTargets {
   private reportSimulated(reference: string): void {
     for (const row of containersNamed(this.tables, reference)) {
       if (isOfRealImage(this.tables, row)) continue;
-      reportCaveat({ kind: 'no-effect', container: row.name, detail: 'stall has an effect only on real images' });
+      reportCaveat({
+        kind: 'no-effect',
+        container: row.name,
+        detail: 'the programs of an imitated image do not stall',
+      });
     }
   }
 

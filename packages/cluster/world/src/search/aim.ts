@@ -135,7 +135,9 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): Written
     moment.calls !== undefined
       ? undoing(betweenFileCalls(pattern, target, moment.calls), application)
       : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
-  const lengthNs = clippedLength(faultLength(stream, budget), moment.at + offsetNs, budget);
+  // What a message has promised is lost at once, and a host without power costs no CPU time.
+  const wantedNs = moment.kind === 'unsynced' ? budget.lastingNs[1] : faultLength(stream, budget);
+  const lengthNs = clippedLength(wantedNs, moment.at + offsetNs, budget);
   return aimed(moment, offsetNs, {
     ...fault,
     ...(testsSyncs(moment) && { unsynced: 'lost' }),

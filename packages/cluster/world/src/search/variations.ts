@@ -12,8 +12,8 @@ type VariationName = keyof Variations;
 
 const LONGEST_STALLS = ['10ms', '50ms', '200ms'];
 const SYNC_TIMES = ['1ms', '4ms', '15ms'];
-/** A burst is meant to last for one of these shares of the time that is left. */
-const BURST_SHARES = [1 / 64, 1 / 8, 1 / 2];
+/** A burst is meant to last for one of these shares of the time that is left. Stalls need time. */
+const BURST_SHARES = { usual: [1 / 64, 1 / 8, 1 / 2], withStalls: [1 / 8, 1, 1] };
 
 /** The variation that a drawn step is, if it is one. */
 export const variationOf = (step: WrittenStep): VariationName | undefined =>
@@ -27,8 +27,8 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
   const some = <T>(all: readonly T[]): readonly T[] => (stream.chance(ofFour, 4) ? someOf(stream, all) : []);
   const [stalled, slowed] = [some(variations.stalls), some(variations['slow-syncs'])];
   // Bursts of load and of maintenance coincide, since their races need both.
-  const burstAt = inGrains(stream, [from, (from + to) / 2]);
-  const burstNs = (healedAt - burstAt) * pick(stream, BURST_SHARES);
+  const burstAt = inGrains(stream, [from, from + (to - from) / 4]);
+  const burstNs = (healedAt - burstAt) * pick(stream, BURST_SHARES[stalled.length > 0 ? 'withStalls' : 'usual']);
   const action = (variation: VariationName, at: SimTime, fault: WrittenFault): Plan[number] => ({
     at,
     seed,
@@ -48,7 +48,7 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
 
 function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number): WrittenFault {
   const clients = between(stream, [2, most.clients]);
-  const operations = Math.ceil(most.operations / pick(stream, [1, 2]));
+  const operations = Math.ceil(most.operations / pick(stream, [1, 2, 4]));
   return {
     surge: most.name,
     clients,

@@ -1,26 +1,36 @@
 // What a container has learnt of its programs' code under the fault `stall`: how often each call site was passed, and
-// which instructions follow it. A breakpoint reaches a known instruction in one stop, and single steps go on from
-// there, so each pass can get further from the call than the last.
+// which instructions follow it. A walk steps through one function and over those that it calls. Later walks reach
+// these by a breakpoint, so the distance from the system call costs nothing.
 
 import type { RandomStream, SimTime } from '@netreel/sim';
 import type { Place, Stop, Walk } from './walk.js';
 
 /** A system call in its context. */
-export interface Site {
-  passes: number;
-  /** The pass after which single steps next look for places. */
-  exploredAt: number;
-  readonly places: Place[];
+export class Site {
+  passes = 0;
+  /** The single steps that were spent on it. */
+  steps = 0;
+  /** The pass after which a walk next begins at the call itself, and may find other branches. */
+  restartsAt: number = RESTART.firstPass;
+  /** Where threads may stall, in the order of discovery. */
+  readonly places: Place[] = [];
+  /** Where no walk has gone on yet. */
+  readonly frontier: Place[] = [];
+  readonly visited = new Set<number>();
 }
 
 const SITES = 0x1_0000;
-/** Steps are not spent on code that runs only once, and ever more seldom on the rest. */
-const EXPLORED = { firstPass: 3, growth: 4 } as const;
-const WALK_STEPS = 320;
+/** Steps are not spent on code that runs only once. */
+const RESTART = { firstPass: 3, growth: 8 } as const;
+/** A walk ends after so many steps, or after so many in a row in known code. */
+const WALK_STEPS = { most: 256, known: 24 } as const;
 /** One instruction in so many becomes a place. Single steps reach those in between. */
 const PLACE_ONE_IN = 8;
-/** A step costs about as much as a system call. Steps are earned by calls, which bounds their share of a run. */
-const STEPS = { first: 16_384, perCall: 1 / 4 } as const;
+/**
+ * A step costs about as much as a system call. A container earns steps by calls, which bounds their share of a run.
+ * A site gets `ofSite` times the square root of its passes.
+ */
+const STEPS = { first: 16_384, perCall: 1 / 4, ofSite: 48 } as const;
 
 export class Sites {
   /** When the last of the container's stalls ends. */
@@ -32,41 +42,49 @@ export class Sites {
 
   /** Counts a pass of the site with this hash. */
   pass(hash: number): Site {
-    const key = hash % SITES;
-    let site = this.sites.get(key);
-    if (site === undefined) this.sites.set(key, (site = { passes: 0, exploredAt: EXPLORED.firstPass, places: [] }));
+    let site = this.sites.get(hash % SITES);
+    if (site === undefined) this.sites.set(hash % SITES, (site = new Site()));
     site.passes++;
     this.stepsLeft += STEPS.perCall;
     return site;
   }
 
-  wantsExploring({ passes, exploredAt }: Site): boolean {
-    return passes >= exploredAt && this.stepsLeft > 0;
+  wantsExploring({ passes, steps, restartsAt, frontier }: Site): boolean {
+    return this.stepsLeft > 0 && (passes >= restartsAt || frontier.length > 0) && (steps / STEPS.ofSite) ** 2 < passes;
   }
 
   /** Moves a thread from the site to a drawn instruction. Returns the stop that came first, if one did. */
   advance({ places }: Site, walk: Walk): Stop | undefined {
-    const place = places[this.draws.below(places.length + 1)];
-    let stop = place && walk.runTo(place);
-    for (let left = this.draws.below(PLACE_ONE_IN); left > 0 && stop === undefined; left--) stop = walk.step(false);
+    let stop = places.length === 0 ? undefined : walk.runTo(places[this.drawEarly(places.length)]!);
+    for (let left = this.draws.below(PLACE_ONE_IN); left > 0 && stop === undefined; left--) stop = walk.step();
     return stop;
   }
 
-  /** Finds further places behind the call, the latest place or any other. Returns the stop that ended the walk. */
+  /** Finds further places. Returns the stop that ended the walk, if one did. */
   explore(site: Site, walk: Walk): Stop | undefined {
-    const { draws } = this;
-    const { places } = site;
-    site.exploredAt = site.passes * EXPLORED.growth;
-    const start = draws.chance(1, 2) ? places.at(-1) : places[draws.below(places.length + 1)];
-    // Skipping most functions gets far, and entering most reaches their insides.
-    const skippedOfFour = places.length === 0 ? 3 : 1 + draws.below(4);
+    const { places, frontier, visited } = site;
+    const [start] = site.passes >= site.restartsAt ? [] : frontier.splice(this.drawEarly(frontier.length), 1);
+    if (start === undefined) site.restartsAt = site.passes * RESTART.growth;
+    const keep = (list: Place[]): void => {
+      const place = visited.has(walk.address) ? undefined : walk.place();
+      if (place !== undefined && list.every(({ address }) => address !== place.address)) list.push(place);
+    };
     let stop = start && walk.runTo(start);
-    for (let steps = 1; steps <= WALK_STEPS && stop === undefined; steps++) {
-      const place = steps % PLACE_ONE_IN === 0 ? walk.place() : undefined;
-      if (place !== undefined && places.every(({ address }) => address !== place.address)) places.push(place);
+    for (let steps = 0, known = 0; steps < WALK_STEPS.most && stop === undefined; steps++) {
+      known = visited.has(walk.address) ? known + 1 : 0;
+      if (start !== undefined && known > WALK_STEPS.known) break;
+      if (visited.size % PLACE_ONE_IN === 0) keep(places);
+      visited.add(walk.address);
+      site.steps++;
       this.stepsLeft--;
-      stop = walk.step(draws.chance(skippedOfFour, 4));
+      stop = walk.step(() => keep(frontier));
     }
+    if (stop === undefined) keep(frontier);
     return stop;
+  }
+
+  /** What was found early lies in outer functions, where a stall covers all that they call. */
+  private drawEarly(count: number): number {
+    return Math.min(this.draws.below(count), this.draws.below(count));
   }
 }

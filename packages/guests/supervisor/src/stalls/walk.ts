@@ -51,15 +51,18 @@ export class Walk {
     return this.place(address)?.code === code ? this.runToBreakpoint(address) : undefined;
   }
 
-  /** Executes one instruction. With `skipsCall`, a function that it calls runs to its end. */
-  step(skipsCall: boolean): Stop | undefined {
+  /** Executes one instruction. With `onSkip`, a function that it calls runs to its end, after `onSkip` at its entry. */
+  step(onSkip?: () => void): Stop | undefined {
     const { thread, space } = this;
     const from = this.address;
     let departure = thread.step();
     const end = departure === undefined ? ARCH.stepping.endOf(thread, from) : undefined;
     // Processors differ in how much of a string instruction is one step.
     const isUnfinished = this.address === from;
-    if (end !== undefined && (skipsCall || isUnfinished) && this.isInFile(end)) return this.runToBreakpoint(end);
+    if (end !== undefined && (onSkip !== undefined || isUnfinished) && this.isInFile(end)) {
+      if (!isUnfinished) onSkip?.();
+      return this.runToBreakpoint(end);
+    }
     while (departure === undefined && this.readsClockPage()) departure = thread.step();
     if (departure === undefined && !isUnfinished) return undefined;
     return this.passInterruptions(typeof departure === 'number' ? departure : space.tracee.resume(this.registers));
