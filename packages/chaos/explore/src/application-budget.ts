@@ -194,7 +194,8 @@ function notesOf({ targets, spared }: TargetChoice, budget: Budget): string[] {
   };
   const { variations } = application!;
   const varied = variations ? [`some runs have ${describeVariations(variations, list).join('; ')}`] : [];
-  if (!hasFaults(budget)) return variations ? varied : ['nothing is drawn: the runs differ only in seeds'];
+  if (!hasFaults(budget))
+    return variations ? ['no faults are drawn', ...varied] : ['nothing is drawn: the runs differ only in seeds'];
   const reasons = [...new Set(spared.values())].map(
     (reason) =>
       `${list([...spared].filter(([, each]) => each === reason).map(([{ reference }]) => reference))} (${reason})`,

@@ -53,6 +53,9 @@ const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
 /** Trials in a generation: few at first, for quick feedback, then an eighth of all so far, for many workers. */
 const GENERATION = { least: 20, most: 320, part: 8 } as const;
 
+/** A drawn surge may come after its workload has ended. */
+const isWorkloadTarget = (subject: string): boolean => subject.startsWith('running workload ');
+
 export class Search {
   /** Of all runs so far. */
   caveats: readonly CaveatGroup[] = [];
@@ -178,8 +181,8 @@ export class Search {
     this.aims.add(schedules[0]!.steps, verdict.failures.length > 0 ? [] : verdict.moments ?? []);
     this.length.saw(schedules.length, verdict.series?.hasRecovered === false);
     // A drawn fault often meets a container that an earlier one has stopped. The user's own may be misspelt.
-    const isTelling = ({ missedTarget }: CaveatGroup): boolean =>
-      missedTarget === undefined || (budget.steps.length > 0 && missedTarget !== 'stopped');
+    const isTelling = ({ missedTarget, subjects }: CaveatGroup): boolean => missedTarget === undefined
+      || (budget.steps.length > 0 && missedTarget !== 'stopped' && !subjects.every(isWorkloadTarget));
     this.caveats = mergeCaveats([...this.caveats, ...verdict.caveats?.filter(isTelling) ?? []]);
     this.hidesInterleavings ||= verdict.hidesInterleavings === true;
     for (const { steps } of schedules) {

@@ -12,6 +12,8 @@ const SHARES = ['100%', '50%', '10%'];
 
 /** Simplest first. A command line stays as it is. */
 export function simplerForms(step: WrittenStep): WrittenStep[] {
+  // Any change to a variation draws another run altogether.
+  if (step['variation'] !== undefined) return [];
   // At a round time a step is no longer aimed.
   const { aim, title: _title, ...unaimed } = step;
   return Object.entries(step).flatMap(([key, value]) => {
