@@ -31,6 +31,8 @@ export interface ApplicationFacts {
   /** Whether programs ran that are no imitations, and what they did. */
   readonly ranPrograms: boolean;
   readonly moments: readonly Moment[];
+  /** Whether nothing but the final reads of workloads looks at the lab's end. These wait for all faults. */
+  readonly endsWithFinalReads: boolean;
   /** The names of outside services. */
   readonly outside: readonly string[];
 }
@@ -73,6 +75,7 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
   const application: Application = {
     ...(facts.ranPrograms && Object.values(variations).flat().length > 0 && { variations }),
     hasRealPrograms: inventory.residents.some(({ isReal }) => isReal),
+    ...(facts.endsWithFinalReads && (stated.quiet ?? stated.lasting) === undefined && { workEndsAt: facts.span.to }),
     aimsCrashes: facts.ranPrograms && stated['aimed-crashes'],
     ownHosts,
     healedAt,

@@ -42,7 +42,7 @@ export async function prepare(
     );
   }
   const stated = exploreOf(source);
-  const { steps, lab, never = [] } = scenarioOf(source);
+  const { steps, lab, never = [], eventually = [], availability = [] } = scenarioOf(source);
   const workloads = steps.flatMap((step) => (step.kind === 'command' ? (step.workload ?? []) : []));
   const outside = lab.outside?.services.map(({ name }) => name) ?? [];
   // A scenario that names targets, a checker or a fault for programs is searched as one that runs programs.
@@ -70,6 +70,12 @@ export async function prepare(
     hasPrograms,
     ranPrograms: baseline.ranPrograms === true,
     moments,
+    endsWithFinalReads:
+      !span.hasFinalSteps
+      && steps.every(({ kind }) => kind !== 'check')
+      && eventually.length + availability.length === 0
+      && workloads.length > 0
+      && workloads.every(({ check }) => check !== undefined),
     outside,
   });
   notes.forEach(notice);

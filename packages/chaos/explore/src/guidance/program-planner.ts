@@ -34,10 +34,13 @@ export function programPlanner(budget: Budget, { firstSeed, aims, isSeries }: Pl
   const aimed = aims?.planner(budget);
   const crashing = budget.application?.aimsCrashes === true ? aims?.planner(budget, true) : undefined;
   const opening = openingRunsOf(budget);
+  // Without a target, only faults of the hosts' network are left.
+  const isCalm = (place: number): boolean =>
+    budget.application!.targets.length > 0 ? place === PLACE.calm : place !== PLACE.sweep;
   const crashesOf = (run: number): number => (opening > 0 && run < CRASHES.earlyRuns ? CRASHES.early : CRASHES.usual);
   return (seed, isFirst) => {
     const run = seed - firstSeed;
-    if (run < opening || (opening > 0 && run % ROUND === PLACE.calm) || !hasFaults(budget))
+    if (run < opening || (opening > 0 && isCalm(run % ROUND)) || !hasFaults(budget))
       return drawVariations(budget, seed, run === 0 ? VARIED.first : VARIED.calm);
     const swept = run % ROUND === PLACE.sweep ? sweepPlan(budget, Math.floor(run / ROUND), seed) : undefined;
     if (swept !== undefined) return swept;

@@ -135,9 +135,12 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): Written
     moment.calls !== undefined
       ? undoing(betweenFileCalls(pattern, target, moment.calls), application)
       : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
-  // What a message has promised is lost at once, and a host without power costs no CPU time.
-  const wantedNs = moment.kind === 'unsynced' ? budget.lastingNs[1] : faultLength(stream, budget);
-  const lengthNs = clippedLength(wantedNs, moment.at + offsetNs, budget);
+  // If the outage outlasts the work, no later write hides what it has lost. It also costs no CPU time.
+  const { workEndsAt = 0 } = moment.kind === 'unsynced' ? application : {};
+  const lengthNs = Math.max(
+    clippedLength(faultLength(stream, budget), moment.at + offsetNs, budget),
+    Math.ceil((workEndsAt - moment.at) / GRAIN_NS) * GRAIN_NS,
+  );
   return aimed(moment, offsetNs, {
     ...fault,
     ...(testsSyncs(moment) && { unsynced: 'lost' }),

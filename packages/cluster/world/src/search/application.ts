@@ -52,4 +52,6 @@ export interface Application {
   readonly variations?: Variations;
   /** Whether power losses are aimed at unsynced writes. */
   readonly aimsCrashes?: boolean;
+  /** When the clients' work ends, if only their final reads judge the recovery, and so a fault may last until then. */
+  readonly workEndsAt?: SimTime;
 }
