@@ -58,13 +58,16 @@ describe('a search', () => {
     return typed('explore', file, '--first', '--runs', '2', '--parallel', '0', '--json', ...words);
   };
 
-  it('finds the race without a hint, and writes the stall into a scenario that fails', async () => {
+  it('finds the race without a hint, names its function, and writes a scenario that fails', async () => {
     const search = await searched({});
     const { failures, varied } = lastObject(search) as { failures: { file: string }[]; varied: object };
     expect([search.status, varied]).toEqual([1, { stalls: 1 }]);
     expect(search.stderr).toContain('some runs have stalls of box');
     expect(search.stderr).not.toContain('did not fail in its recorded run');
     expect(readFileSync(failures[0]!.file, 'utf8')).toContain('stall: [ box ]');
+    expect(search.stderr).toMatch(/suspect: thread \d of races in box stalled at .*\n +add_one .*\n +work /);
+    const [, words] = /netreel (debug .*)/.exec(search.stderr)!;
+    expect(await passes(...words!.split(' '))).toMatch(/stalled at .*\n +add_one [^]*gdb -ix/);
   });
 
   it('has no stalls with stalls: false', async () => {

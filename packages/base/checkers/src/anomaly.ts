@@ -57,6 +57,8 @@ export function lostSpanOf(lost: readonly number[], sought: readonly number[]): 
 }
 
 export interface ShownFault {
+  /** Set for a single thread that had fallen behind. */
+  readonly isSuspect?: boolean;
   readonly text: string;
   readonly from: number;
   /** The end of time for one that did not end. */

@@ -1,5 +1,6 @@
 // A finding as lines that a person reads.
 
+import { stackLines } from '@netreel/lab';
 import { formatTime, quirks } from '@netreel/sim';
 import { anomalyLines } from '@netreel/views';
 import { type Trial, type WrittenStep, bare, isSeed, undoOf } from '@netreel/world';
@@ -17,7 +18,8 @@ const AS_FOUND = {
 };
 
 /** What fails, why, and what it takes. */
-export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, unfinished }: Finding): string[] {
+export function findingLines(finding: Finding): string[] {
+  const { failure, drawn, run, trial, causes, shrinkRuns, unfinished } = finding;
   const { check, detail, recoveredAt, anomaly } = failure;
   const steps = scheduleLines(trial);
   const shrunk = steps.length < drawn ? `; shrunk from ${drawn} steps to ${steps.length} in ${shrinkRuns} runs` : '';
@@ -38,6 +40,18 @@ export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, u
       : `  it needs no fault${trial.meanwhile.length > 0 ? `, only the random numbers of run ${run}` : ''}`,
     ...steps.slice(0, STEPS_MAX).map((line) => `    ${line}`),
     ...(steps.length > STEPS_MAX ? [`    and ${steps.length - STEPS_MAX} more`] : []),
+    ...stackLinesOf(finding).map((line) => `  ${line}`),
+  ];
+}
+
+/** A delayed thread may be a mere bystander, so it is called a suspect. */
+export function stackLinesOf({ stacks = [], stacksProblem }: Finding): string[] {
+  return [
+    ...stacks.flatMap((stack) => {
+      const [head, ...frames] = stackLines(stack);
+      return [`${stack.cause === 'crash' ? 'crash' : 'suspect'}: ${head!}`, ...frames];
+    }),
+    ...(stacksProblem === undefined ? [] : [`a stack could not be taken: ${stacksProblem}`]),
   ];
 }
 

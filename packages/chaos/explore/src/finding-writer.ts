@@ -7,7 +7,7 @@ import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netree
 import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
 import { withoutKeys } from '@netreel/world';
-import { scheduleLines, scheduleOf } from './finding-lines.js';
+import { scheduleLines, scheduleOf, stackLinesOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
 import type { Finding } from './triage.js';
 import { isVaried } from './variations.js';
@@ -39,6 +39,7 @@ export class FindingWriter {
     mkdirSync(this.folder, { recursive: true });
     writeUserFile(file, scenario);
     return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
+      ...(finding.stacks && this.redaction.mask({ stacks: finding.stacks, stackLines: stackLinesOf(finding) })),
       foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };
   }
 

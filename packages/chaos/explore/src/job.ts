@@ -7,6 +7,7 @@ import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
 import { type Branch, runTrial } from './trial.js';
 import type { Phase } from './phases.js';
+import type { StackOrder } from './stack-probe.js';
 import type { FailureSignature, Verdict } from './verdict.js';
 
 export interface Job {
@@ -32,6 +33,8 @@ export interface Job {
   readonly survey?: readonly [SimTime, SimTime];
   /** The verdict has a sample of the moments in this span, from the first `meanwhile` step on. */
   readonly moments?: readonly [SimTime, SimTime];
+  /** The verdict has these stacks of real programs, and the times of all stalls. */
+  readonly stacks?: StackOrder;
   /** Wall time that each of its schedules may take. */
   readonly limitMs?: number;
 }

@@ -9,7 +9,7 @@ import { isVaried, withBoundsUnjudged } from './variations.js';
 import { type FailureSignature, type Verdict, isSame, isTimedOut, withoutConsequences } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
-export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments'> {
+export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments' | 'stacks'> {
   /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
 }

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '@netreel/errors';
-import { isProcess } from '@netreel/lab';
+import { type ThreadStack, isProcess } from '@netreel/lab';
 import type { CaveatGroup } from '@netreel/views';
 import type { WrittenStep } from '@netreel/world';
 import type { Failure } from './verdict.js';
@@ -52,6 +52,9 @@ export interface FindingRecord extends Failure {
   /** The minimal faults and commands, as steps of `meanwhile` and as one line of text each. */
   readonly schedule: readonly WrittenStep[];
   readonly scheduleLines: readonly string[];
+  /** The crashes and the suspects in real programs, as data and as text. */
+  readonly stacks?: readonly ThreadStack[];
+  readonly stackLines?: readonly string[];
   /** The scenario that reproduces it: absolute path, and text, as a later search may overwrite the file. */
   readonly file: string;
   readonly scenario: string;

@@ -9,12 +9,20 @@ import type { ScheduleRunner } from './schedule-runner.js';
 import type { SearchOptions } from './search.js';
 import type { Schedule } from './series.js';
 import { type ShrinkHost, Shrinker } from './shrinker.js';
+import { type Located, locate, narrowStalls } from './suspects.js';
 import { isVaried, withoutVariations } from './variations.js';
-import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, isTimedOut } from './verdict.js';
+import {
+  CRASH_CHECK,
+  type Failure,
+  type FailureSignature,
+  TIMED_OUT,
+  type Verdict,
+  isSame,
+  isTimedOut,
+} from './verdict.js';
 
 /** A failure with the smallest trial that has it. */
-export interface Finding {
-  readonly failure: Failure;
+export interface Finding extends Located {
   /** The seed of the schedule that had it. */
   readonly run: number;
   /** The scenario's seed, which holds until the trial sets another. */
@@ -281,7 +289,22 @@ export class Triage {
     });
   }
 
-  private async add(finding: Finding): Promise<void> {
+  /** With the stacks of real programs, and only as many stalls as the failure needs. */
+  private async located(finding: Finding): Promise<Finding> {
+    const { runner, options } = this;
+    const { failure, trial, shrinkRuns, unfinished = 'timing' } = finding;
+    const narrows = options.asFound !== true && !runner.written.isMeasured;
+    const isWanted = this.budget?.application?.hasRealPrograms === true && (narrows || failure.check === CRASH_CHECK);
+    if (!isWanted || unfinished !== 'timing' || this.isStopped()) return finding;
+    const narrowing = narrows ? await narrowStalls(runner, trial, failure, () => this.isStopped()) : { trial, runs: 0 };
+    const narrowed = (await this.failuresOf(narrowing.trial)).find((each) => isSame(each, failure));
+    if (narrowed === undefined) return finding;
+    const located = await locate(runner, narrowing, narrowed);
+    return { ...finding, ...located, trial: narrowing.trial, shrinkRuns: shrinkRuns + narrowing.runs };
+  }
+
+  private async add(found: Finding): Promise<void> {
+    const finding = await this.located(found);
     this.findings.push(finding);
     await this.found(finding);
   }

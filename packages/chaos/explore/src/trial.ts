@@ -14,6 +14,7 @@ import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNo
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
+import { StackProbe } from './stack-probe.js';
 import { TimeSplit } from './time-split.js';
 import { TrialProbes } from './trial-probes.js';
 import { type Failure, SIMULATOR_CHECK, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
@@ -30,6 +31,7 @@ export type TrialOptions = Omit<Job, 'scenario' | 'files'>;
 export interface TrialParts {
   readonly branch?: Branch | undefined;
   readonly drill?: Job['drill'];
+  readonly stacks?: Job['stacks'];
   /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
   /** For a lab that a function acts on: its operator, its guests, and the recorder of its history. */
@@ -69,6 +71,7 @@ export class TrialRun {
   private readonly names: NameCollector | undefined;
   readonly fold: LabFold;
   private probes: TrialProbes | undefined;
+  private readonly stacks: StackProbe | undefined;
   private split: TimeSplit | undefined;
   readonly subscriptions = new SubscriptionLog();
   private readonly lookaheadNs: number;
@@ -86,10 +89,11 @@ export class TrialRun {
     if (parts.drill !== undefined) this.operator.endsEarly = false;
     this.driver = beside !== undefined ? sideBySide(beside, this.operator)
       : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
+    this.stacks = parts.stacks && new StackProbe(parts.stacks, scenario.lab, () => this.maker.nodes);
     this.guests = guests
       ?? (this.ownGuests =
         labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined,
-          cpuObserver(() => this.fold, scenario, computed)));
+          { ...cpuObserver(() => this.fold, scenario, computed), inspector: this.stacks?.watch }));
     const maker = this.maker = new NodeMaker(this.guests);
     if (parts.drill && ('legs' in parts.drill || parts.drill.harm)) maker.onActivity = this.subscriptions.see;
     this.caveats = new CaveatCollector(scenario.lab);
@@ -168,6 +172,7 @@ export class TrialRun {
   /** Executes the next window. `begun` is the number of the trial's current schedule. */
   advance(begun = 1): Ending | undefined {
     this.probes?.before(this.world.until, this.nextAt(), begun);
+    this.stacks?.before(this.nextAt() + this.lookaheadNs);
     const ending = this.step();
     this.probes?.windowEnded(this.world.until);
     this.split?.windowEnded(this.operator, this.world.until);
@@ -193,6 +198,7 @@ export class TrialRun {
     const imageIds = [...this.ownGuests?.images.answers ?? []].map(([name, { id }]) => [name, id] as const);
     return { ...verdict, ...probes.end(), ...observed, ...(caveats.length > 0 && { caveats }),
       ...(hidesInterleavings && { hidesInterleavings }), ...(watch && { imageIds }),
+      ...(this.stacks && { stacks: this.stacks.report() }),
       ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };
   }
 

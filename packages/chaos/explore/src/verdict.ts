@@ -9,6 +9,7 @@ import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
+import type { StackReport } from './stack-probe.js';
 import type { SurveyResult } from './survey.js';
 
 /** Failures with equal signatures are of the same kind. */
@@ -59,6 +60,7 @@ export interface Verdict {
   readonly ranPrograms?: boolean;
   /** A program ran whose threads interleave in more ways with `interleaving: fine`. */
   readonly hidesInterleavings?: true;
+  readonly stacks?: StackReport;
   readonly survey?: SurveyResult;
   readonly moments?: readonly Moment[];
   /** Set for a run of a drill that reached the end of its wait. */

@@ -8,6 +8,7 @@ import { type CallObserver, supervisorRuntime } from '@netreel/supervisor';
 import { gatewayRuntime } from './gateway/runtime.js';
 import { postgresRuntime } from './postgres.js';
 
+export type { Delay, Frame, InspectedProcess, Inspector } from '@netreel/supervisor';
 export type { CallObserver, CpuSample, TracedCall } from '@netreel/supervisor';
 export { type CutOffRows, CutOffs };
 export { imageUploads, withPinnedImages } from '@netreel/images';

@@ -33,6 +33,8 @@ export type ArgumentIndex = 0 | 1 | 2 | 3 | 4 | 5;
 
 /** A guest's thread that stands at a system call. */
 export interface Thread {
+  /** Waits for this long, whatever signals are caught. */
+  fallBehind(cause: 'sync', lengthNs: number): Blocking<void>;
   readonly tid: number;
   /** Its name, as prctl(2) sets it. */
   readonly name: string;

@@ -7,6 +7,7 @@ import type { MachineFacts, Obstacle } from './machine.js';
 import type { SupervisorSettings } from './settings.js';
 
 export type { MachineFacts, Obstacle };
+export type { Delay, Frame, InspectedProcess, Inspector } from './cores/inspection.js';
 export type { CallObserver, CpuSample, TracedCall } from './settings.js';
 
 let loaded: typeof import('./run.js') | undefined;

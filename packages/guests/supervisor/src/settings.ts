@@ -2,6 +2,7 @@
 
 import type { CutOffs } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
+import type { Inspector } from './cores/inspection.js';
 
 /** A system call or a signal of a guest, as strace(1) would print it. */
 export interface TracedCall {
@@ -18,6 +19,7 @@ export interface CallObserver {
   wants(container: string | undefined, at: SimTime): boolean;
   called(call: TracedCall): void;
   computed?(sample: CpuSample): void;
+  readonly inspector?: Inspector | undefined;
 }
 
 /** Real CPU time that a guest has used in user mode. It is measured, and differs from run to run. */

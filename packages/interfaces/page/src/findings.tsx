@@ -105,6 +105,12 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
       {finding.anomaly !== undefined && (
         <Violation anomaly={finding.anomaly} show={isThere ? (moment) => open(recorded.value!, moment) : undefined} />
       )}
+      {finding.stackLines !== undefined && (
+        <div class="stacks">
+          <h4>{t('stacks')}</h4>
+          <pre tabIndex={0}>{finding.stackLines.join('\n')}</pre>
+        </div>
+      )}
       <div class="acts">
         <button class="main" disabled={!isThere} onClick={(event) => show(at, event)}>
           {t('open')}

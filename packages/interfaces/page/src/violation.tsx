@@ -88,11 +88,11 @@ function Lanes({ anomaly, show }: ViolationProps) {
               </text>
             </g>
           ))}
-          {faults.map(({ from, until, text }, row) => {
+          {faults.map(({ from, until, text, isSuspect }, row) => {
             const [left, top] = [x.get(from)!, TOP + row * FAULT_LANE];
             const long = Math.max(3, (x.get(until) ?? width) - left);
             return (
-              <g key={row} class="fault">
+              <g key={row} class={isSuspect ? 'fault suspect' : 'fault'}>
                 <title>{text}</title>
                 <rect class="shade" x={left} y={top} width={long} height={height - top} />
                 <rect x={left} y={top} width={long} height={FAULT_LANE - 4} rx={3} />

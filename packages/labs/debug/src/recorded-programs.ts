@@ -1,4 +1,4 @@
-// The Node.js programs of a recorded run, as its records show them.
+// The programs of a recorded run, as its records show them.
 
 import { engineEvents } from '@netreel/engine/events';
 import { EXIT, UserError } from '@netreel/errors';
@@ -23,12 +23,15 @@ export class RecordedPrograms {
   private readonly programs = new Map<string, RecordedProgram>();
   /** All containers with their hosts, whether or not they ran Node.js. */
   private readonly containers = new Set<string>();
+  /** Those that ran real programs. */
+  private readonly real = new Set<string>();
 
   learn({ node: host, records }: Commit): void {
     for (const { at, body } of records) {
       if (isRecord(engineEvents, body, 'ContainerCreated')) this.containers.add(`${host}/${body.name}`);
       if (!isRecord(engineEvents, body, 'ProgramMarked')) continue;
       const { container, pid, program, ended, callNames } = body;
+      if (callNames) this.real.add(`${host}/${container}`);
       if (!isOfUser(program) || callNames) continue;
       this.programs.set(`${host}/${container}/${pid}`, { host, container, program, endedAt: ended ? at : undefined });
     }
@@ -70,6 +73,20 @@ export class RecordedPrograms {
       );
     }
     return { name: name ?? known[0]!, fits };
+  }
+
+  /** Undefined where {@link choose} applies: if the name, or without one the run, has Node.js or no real program. */
+  chooseReal(name: string | undefined): Choice | undefined {
+    const fits = (host: string, container: string): boolean => name === undefined || matchesName(name, host, container);
+    const hosted = [...this.programs.values()].filter(({ host, container }) => !this.real.has(`${host}/${container}`));
+    if (hosted.some(({ host, container }) => fits(host, container))) return undefined;
+    const chosen = [...this.real].filter((each) => fits(...(each.split('/') as [string, string])));
+    const listed = `real programs ran in ${[...this.real].join(', ')}`;
+    if (name === undefined && chosen.length > 1)
+      throw new UserError(EXIT.wrong, `choose a container with --program: ${listed}`);
+    if (chosen.length > 0) return { name: name ?? chosen[0]!, fits };
+    if (hosted.length > 0 || this.real.size === 0) return undefined;
+    throw new UserError(EXIT.missing, `no real program ran in a container ${name}; ${listed}`);
   }
 
   private listed(): string {

@@ -21,9 +21,9 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
 ]);
 
 /** The time at which the job's own steps begin; undefined if the job shares no start. */
-export function firstFaultAt({ scenario, branch, setupSteps }: Job): SimTime | undefined {
+export function firstFaultAt({ scenario, branch, setupSteps, stacks }: Job): SimTime | undefined {
   const { meanwhile = [] } = scenario as { meanwhile?: readonly WrittenStep[] };
-  if (branch !== undefined || (meanwhile.length === 0 && setupSteps === undefined)) return undefined;
+  if ((branch ?? stacks) !== undefined || (meanwhile.length === 0 && setupSteps === undefined)) return undefined;
   return Math.min(NEVER, ...meanwhile.map(momentOf));
 }
 

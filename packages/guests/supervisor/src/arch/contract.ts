@@ -22,6 +22,10 @@ export interface Abi {
   /** The size of the instruction that makes a system call. */
   readonly callBytes: number;
   readonly registersBytes: number;
+  /** The size of NT_PRFPREG, with which a thread's vector registers begin. */
+  readonly floatRegistersBytes: number;
+  /** The register that a call puts its return address into; absent where that goes onto the stack. */
+  readonly linkRegister?: number;
   /** Places among the registers, in 64-bit words. A program puts the number of a call into `NUMBER`. */
   readonly register: Readonly<Record<'PC' | 'SP' | 'NUMBER' | 'RESULT', number>>;
   readonly argumentRegisters: readonly number[];

@@ -74,7 +74,7 @@ function sync(thread: Thread, isDataOnly: boolean): Result | Blocking {
 
 /** No caught signal interrupts the wait for a disk. */
 function* syncSlowly(thread: Thread, file: OpenFile, isDataOnly: boolean): Blocking {
-  yield* thread.wait(() => false, { until: thread.container.clock.now + file.syncDelayNs }, false);
+  yield* thread.fallBehind('sync', file.syncDelayNs);
   return file.sync(true, isDataOnly);
 }
 

@@ -20,6 +20,9 @@ export interface Mapping extends Range {
   readonly protection: number;
 }
 
+/** `permissions` are those of /proc/PID/maps, such as `r-xp`. */
+export type MappedArea = Range & { readonly permissions: string };
+
 const CALLS_PER_MAPPING = 3;
 const AT_FDCWD = -100;
 const O_RDWR = 2;
@@ -111,9 +114,9 @@ export class AddressSpace {
     tracee.end();
   }
 
-  /** The text of /proc/PID/maps. Only the real kernel keeps the permissions. */
-  maps(): string {
-    const lines: (Range & { readonly permissions: string })[] = [];
+  /** The lines of /proc/PID/maps. Only the real kernel keeps the permissions. */
+  areas(): MappedArea[] {
+    const lines: MappedArea[] = [];
     const real = readFileSync(`/proc/${this.tracee.pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) (\S+)/gm);
     for (const [, start, end, permissions] of real) {
       for (const range of this.ranges.within(parseInt(start!, 16), parseInt(end!, 16))) {
@@ -124,7 +127,20 @@ export class AddressSpace {
       }
     }
     lines.push({ start: VDSO, end: VDSO + PAGE_BYTES, offset: 0, source: { label: '[vdso]' }, permissions: 'r-xp' });
-    return lines
+    return lines;
+  }
+
+  /** `FILE+OFFSET`, or the address itself outside any file. */
+  placeOf(address: number): string {
+    const range = this.ranges.at(address);
+    const file = range?.source.backing?.name;
+    const offset = file === undefined ? address : range!.offset + address - range!.start;
+    return `${file === undefined ? '' : `${file}+`}0x${offset.toString(16)}`;
+  }
+
+  /** The text of /proc/PID/maps. */
+  maps(): string {
+    return this.areas()
       .map(({ start, end, offset, source: { backing, label }, permissions }) => {
         const head = `${hex(start)}-${hex(end)} ${permissions} ${hex(backing === undefined ? 0 : offset)} 00:00 0 `;
         const name = backing?.name ?? label;

@@ -13,6 +13,8 @@ import { MICROSECOND, MILLISECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import { ARCH } from '../arch/current.js';
 import type * as contract from '../contract.js';
+import type { InspectedProcess } from '../cores/inspection.js';
+import { viewOf } from '../cores/process-view.js';
 import type { Loaded } from '../exec/load.js';
 import type { AddressSpace } from '../memory/address-space.js';
 import { REGISTER, Registers } from '../real/registers.js';
@@ -79,9 +81,12 @@ export class GuestProcess implements contract.GuestProcess {
   /** Set for a Go program, unless the lab has `interleaving: fine`. */
   goRuntime: GoRuntime | undefined = undefined;
   onReadable: (() => void) | undefined = undefined;
+  /** Its memory is gone. */
+  isReleased = false;
+  /** Set while the lab has an inspector. */
+  private readonly view: InspectedProcess | undefined;
   private isAwake = false;
   private isInTurn = false;
-  private isReleased = false;
   private busyStops = 0;
   private preempted: GuestThread | undefined = undefined;
   /** The command of the simulated program that takes its place. */
@@ -103,6 +108,8 @@ export class GuestProcess implements contract.GuestProcess {
     sys.guestUsage = () => ({ threads: this.threads.length, zombies: this.family.zombies() });
     // A child may be killed before its first step, and then has no `finally` block to run.
     sys.onEnd((ending) => (ending === 'exit' ? this.close() : this.release(true)));
+    const inspector = container.settings.observer?.inspector;
+    inspector?.started((this.view = viewOf(this)));
   }
 
   /** With `--init` the container's command has the id 1, but Docker's own init has that role. */
@@ -236,6 +243,8 @@ export class GuestProcess implements contract.GuestProcess {
     try {
       const canGoOn = thread.run(1 + draws.below(SLICE_STOPS));
       this.goRuntime?.turnEnded(thread, !canGoOn, this.busyStops, this.busyPeriod.isCharged);
+      if (this.view !== undefined && this.status)
+        this.container.settings.observer!.inspector!.failed(this.view, thread.tid, this.status, thread.labTime);
       return canGoOn;
     } catch (error) {
       if (!(error instanceof TraceeLost)) throw error;

@@ -15,6 +15,7 @@ import {
   type WaitEnd,
   type WaitOptions,
 } from '../contract.js';
+import type { Delay } from '../cores/inspection.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';
 import { ARGUMENTS, REGISTER, type Registers } from '../real/registers.js';
 import { AT_CALL, AT_TICK } from '../real/tracee.js';
@@ -59,6 +60,7 @@ export class GuestThread implements Thread {
   usedNs = 0;
   /** When its present wait ends at the latest. */
   until: SimTime = NEVER;
+  delay: Delay | undefined = undefined;
   private readonly readings = new Readings();
   private readonly calibration: Calibration;
   /** Undefined where computing is free. */
@@ -73,7 +75,7 @@ export class GuestThread implements Thread {
   private waiting: Blocking | undefined = undefined;
   private readonly stalls: ThreadStalls;
   /** The rest of its present stall. */
-  private stalling: Blocking<WaitEnd> | undefined = undefined;
+  private stalling: Blocking<void> | undefined = undefined;
   private returnsNothing = false;
   private spinSleepNs: number = SPIN_SLEEP_NS.first;
   /** The present call as the observer is to see it. */
@@ -133,6 +135,14 @@ export class GuestThread implements Thread {
       this.isAwake = true;
       for (const unsubscribe of subscriptions) unsubscribe();
     }
+  }
+
+  *fallBehind(cause: Delay['cause'], lengthNs: number): Blocking<void> {
+    const { clock, settings } = this.container;
+    this.delay = { cause, at: this.labTime, lengthNs };
+    if (cause === 'stall') settings.observer?.inspector?.stalled(this.delay.at, this.sys.trueNow());
+    yield* this.wait(NEVER_READY, { until: clock.now + lengthNs }, false);
+    this.delay = undefined;
   }
 
   wake(): void {
@@ -255,10 +265,10 @@ export class GuestThread implements Thread {
   }
 
   private stall(side: 'before' | 'after'): void {
-    const { process, container } = this;
+    const { process } = this;
     const [ns, address] = [this.stalls.begin(process.sys.longestStallNs), this.registers.get(REGISTER.PC)];
     process.log.call(this, STOP.stall, address);
-    this.stalling = this.wait(NEVER_READY, { until: container.clock.now + ns }, false);
+    this.stalling = this.fallBehind('stall', ns);
     if (!this.isObserved) return;
     this.report(
       `--- stalls for ${formatTime(ns)} ${side} ${callName(this.callNumber)}, at 0x${address.toString(16)} ---`,
@@ -361,14 +371,14 @@ export class GuestThread implements Thread {
     return this.container.settings.observer?.wants(this.sys.container, this.sys.trueNow()) === true;
   }
 
+  /** The container's clock may be wrong, and runs ahead of the lab's. */
+  get labTime(): SimTime {
+    return this.sys.trueNow() + this.container.clock.now - this.sys.now();
+  }
+
   private report(text: string): void {
     const { sys, container } = this;
-    container.settings.observer!.called({
-      at: sys.trueNow() + container.clock.now - sys.now(),
-      container: sys.container ?? '',
-      tid: this.tid,
-      text,
-    });
+    container.settings.observer!.called({ at: this.labTime, container: sys.container ?? '', tid: this.tid, text });
   }
 }
 

@@ -92,11 +92,7 @@ export class MeasuredLimits {
   }
 
   private placeOf({ registers, tid }: GuestThread): string {
-    const address = registers.get(REGISTER.PC);
-    const range = this.process.space.ranges.at(address);
-    const file = range?.source.backing?.name;
-    const offset = file === undefined ? address : range!.offset + address - range!.start;
-    return `${file === undefined ? '' : `${file}+`}0x${offset.toString(16)} in thread ${tid}`;
+    return `${this.process.space.placeOf(registers.get(REGISTER.PC))} in thread ${tid}`;
   }
 }
 

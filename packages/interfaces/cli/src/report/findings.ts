@@ -3,11 +3,15 @@
 import { relative } from 'node:path';
 import { fileWord, netreelLine, runWords } from '@netreel/lab';
 import type { CoverageSummary, FindingRecord } from '@netreel/explore';
+import { formatTime } from '@netreel/sim';
 
 /** The commands that repeat a finding and show it. */
-export function repeatLines({ file, recordedRun }: FindingRecord): string[] {
-  return [`  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`,
-    ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...runWords(recordedRun))}`])];
+export function repeatLines({ file, recordedRun, stacks = [] }: FindingRecord): string[] {
+  const again = `  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`;
+  const run = recordedRun === undefined ? ['last'] : runWords(recordedRun);
+  const debug = stacks.map(({ host, container, at }) =>
+    `  ${netreelLine('debug', ...run, '--program', `${host}/${container}`, '--at', formatTime(at))}`);
+  return [again, ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...run)}`]), ...debug];
 }
 
 /** Short, for the progress line. */

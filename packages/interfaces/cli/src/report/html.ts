@@ -63,9 +63,10 @@ function evidenceSection({ checks }: Outcome): string {
 export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
   const { name, findings, runs, runsPerSecond, seed, id, caveats } = redaction.mask(search);
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
-  const plain = findings.map(({ check, detail, bugs, scheduleLines, anomaly }) => failure({ name: check, held: false,
+  const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly }) => failure({
+    name: check, held: false,
     detail, ...(anomaly === undefined ? {} : { anomaly }),
-    because: [...scheduleLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
+    because: [...scheduleLines, ...stackLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
   const embedded = await embeddedConsole(paths, recorded,
     { searches: [search], mask: (data) => maskedConsole(data, redaction) });
   return reportPage({ kind: 'search', name,

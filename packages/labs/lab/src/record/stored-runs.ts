@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DiskBundles, type Journal, checkName } from '@netreel/runtime';
 import { KeptBuilds } from '@netreel/kept-builds';
 import { labsUp } from '../state-files.js';
-import type { Paths } from '../paths.js';
+import { type Paths, coresFolderOf } from '../paths.js';
 
 export interface StoredRun {
   readonly run: string;
@@ -31,22 +31,26 @@ export async function storedRuns(paths: Paths, journal: Journal, nowMs: number):
     stored.push({
       run,
       createdAt,
-      bytes: file.size + folderBytes(join(paths.seek, run)),
+      bytes: file.size + derivedBytes(paths, run),
       writing: live.has(run) ? 'live' : isWritten ? 'unfinished' : undefined,
     });
   }
   return stored;
 }
 
+const derivedFolders = (paths: Paths, run: string): string[] => [join(paths.seek, run), coresFolderOf(paths, run)];
+
+const derivedBytes = (paths: Paths, run: string): number =>
+  derivedFolders(paths, run).reduce((sum, folder) => sum + folderBytes(folder), 0);
+
 /** Deletes a run and what was derived from it; the bytes that this gives back. */
 export async function removeRun(paths: Paths, journal: Journal, run: string): Promise<number> {
   checkName('run', run);
   const { beside } = paths;
   const holder = beside !== undefined && !existsSync(reelOf(paths, run)) ? beside : paths;
-  const seek = join(paths.seek, run);
-  const bytes = (statSync(reelOf(holder, run), { throwIfNoEntry: false })?.size ?? 0) + folderBytes(seek);
+  const bytes = (statSync(reelOf(holder, run), { throwIfNoEntry: false })?.size ?? 0) + derivedBytes(paths, run);
   await journal.remove(run);
-  rmSync(seek, { recursive: true, force: true });
+  for (const folder of derivedFolders(paths, run)) rmSync(folder, { recursive: true, force: true });
   return bytes;
 }
 

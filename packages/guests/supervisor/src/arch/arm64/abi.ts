@@ -13,6 +13,8 @@ export const ARM64_ABI: Abi = {
   addressesEnd: 0x1_0000_0000_0000,
   callBytes: INSTRUCTION_BYTES,
   registersBytes: REGISTERS_BYTES,
+  floatRegistersBytes: 528,
+  linkRegister: REGISTER.LR,
   register: { PC: REGISTER.PC, SP: REGISTER.SP, NUMBER: REGISTER.X8, RESULT: REGISTER.X0 },
   argumentRegisters: [0, 1, 2, 3, 4, 5],
   cloneArguments: { childTid: 4, threadPointer: 3 },

@@ -1,0 +1,91 @@
+// Takes the stacks that a finding shows, during a trial. The cores that they come from are deleted at once.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { InspectedProcess } from '@netreel/guests';
+import type { NodeMaker } from '@netreel/host';
+import { type Crash, ProcessWatch, type ThreadStack } from '@netreel/lab';
+import { type LabSpec, SECOND, type SimTime } from '@netreel/sim';
+
+export interface StackOrder {
+  /** The moments at which all delayed threads are taken: the start of a stall, and just before power losses. */
+  readonly stallAt?: SimTime;
+  readonly powerLossesAt?: readonly SimTime[];
+  /** Crashes are taken too. An exit with an error counts only as this container's, at about this time. */
+  readonly crashes?: { readonly container?: string | undefined; readonly at: SimTime };
+}
+
+export interface StackReport {
+  /** For each turn with stalls: when the lab began it, and when its last stall began. */
+  readonly stalls: readonly (readonly [turnAt: SimTime, at: SimTime])[];
+  readonly stacks: readonly ThreadStack[];
+  /** Why a stack is missing. */
+  readonly problem?: string;
+}
+
+const CRASHES_MAX = 3;
+
+export class StackProbe {
+  readonly watch: ProcessWatch;
+  private readonly stalls = new Map<SimTime, SimTime>();
+  /** By thread and time, since one delay can span two moments. */
+  private readonly stacks = new Map<string, ThreadStack>();
+  private readonly powerLossesAt: SimTime[];
+  private crashes = 0;
+  private problem: string | undefined;
+
+  constructor(
+    private readonly order: StackOrder,
+    lab: LabSpec,
+    hosts: () => NodeMaker['nodes'],
+  ) {
+    this.watch = new ProcessWatch(lab, hosts, this);
+    this.powerLossesAt = [...(order.powerLossesAt ?? [])];
+  }
+
+  stalled(at: SimTime, turnAt: SimTime): void {
+    this.stalls.set(turnAt, at);
+    if (at === this.order.stallAt) this.takeDelayed();
+  }
+
+  crashed(crash: Crash): void {
+    const { crashes } = this.order;
+    if (crashes === undefined) return;
+    const isNamed =
+      this.watch.placeOf(crash.process).name === crashes.container && Math.abs(crash.at - crashes.at) < SECOND;
+    const isWanted = crashes.container === undefined ? crash.isCertain : isNamed;
+    if (isWanted && this.crashes++ < CRASHES_MAX) this.take(crash.process, crash);
+  }
+
+  /** The next window may reach up to `until`. */
+  before(until: SimTime): void {
+    if ((this.powerLossesAt[0] ?? Infinity) >= until) return;
+    this.powerLossesAt.shift();
+    this.takeDelayed();
+  }
+
+  report(): StackReport {
+    const { problem } = this;
+    const stalls = [...this.stalls].sort(([a], [b]) => a - b);
+    return { stalls, stacks: [...this.stacks.values()].sort((a, b) => b.at - a.at), ...(problem && { problem }) };
+  }
+
+  private takeDelayed(): void {
+    for (const process of this.watch.living()) if (process.threads().some(({ delay }) => delay)) this.take(process);
+  }
+
+  /** A full disk must not change the run. */
+  private take(process: InspectedProcess, crash?: Crash): void {
+    let folder: string | undefined;
+    try {
+      folder = mkdtempSync(join(tmpdir(), 'netreel-core-'));
+      for (const stack of this.watch.dump(folder, process, crash).stacks)
+        this.stacks.set(`${process.container} ${stack.tid} ${stack.at}`, stack);
+    } catch (error) {
+      this.problem = (error as Error).message;
+    } finally {
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+    }
+  }
+}

@@ -1,0 +1,88 @@
+// Finds where in a real program's code a failure began: at its crash, or in the threads that had fallen behind.
+
+import { basename } from 'node:path';
+import type { ThreadStack } from '@netreel/lab';
+import { type SimTime, formatTime } from '@netreel/sim';
+import { type Trial, type WrittenStep, aimOf, endOf, momentOf } from '@netreel/world';
+import type { ScheduleRunner } from './schedule-runner.js';
+import { CRASH_CHECK, type Failure, isSame } from './verdict.js';
+
+export interface Narrowing {
+  readonly trial: Trial;
+  /** When the last stall that is left begins. */
+  readonly stallAt?: SimTime;
+  readonly runs: number;
+}
+
+export interface Located {
+  /** As the trial has it, with the suspects beside its operations. */
+  readonly failure: Failure;
+  /** The latest comes first. */
+  readonly stacks?: readonly ThreadStack[];
+  readonly stacksProblem?: string;
+}
+
+const faultOf = (step: WrittenStep): WrittenStep => (step['fault'] ?? {}) as WrittenStep;
+
+/**
+ * Ends the fault `stall` after a stall with which the trial fails, and without which it passes. A shorter fault keeps
+ * all earlier stalls, so bisection finds one.
+ */
+export async function narrowStalls(
+  runner: ScheduleRunner,
+  trial: Trial,
+  failure: Failure,
+  isStopped: () => boolean,
+): Promise<Narrowing> {
+  const step = trial.meanwhile.filter((each) => 'stall' in faultOf(each)).at(-1);
+  if (step === undefined || isStopped()) return { trial, runs: 0 };
+  const [from, until] = [momentOf(step), 'for' in faultOf(step) ? endOf(step) : Infinity];
+  const listed = (await runner.verdictOf(trial, { stacks: {} }))?.stacks?.stalls ?? [];
+  const stalls = listed.filter(([turnAt]) => turnAt >= from && turnAt < until);
+  const keeping = (count: number): Trial => {
+    const shorter = { ...step, fault: { ...faultOf(step), for: formatTime(stalls[count - 1]![0] + 1 - from) } };
+    return { ...trial, meanwhile: trial.meanwhile.map((each) => (each === step ? shorter : each)) };
+  };
+  let [passing, failing, runs] = [0, stalls.length, 1];
+  for (; failing - passing > 1 && !isStopped(); runs++) {
+    const middle = (passing + failing) >>> 1;
+    if (await runner.fails(keeping(middle), failure)) failing = middle;
+    else passing = middle;
+  }
+  const shortest = failing < stalls.length ? keeping(failing) : trial;
+  return failing === 0 || isStopped()
+    ? { trial: shortest, runs }
+    : { trial: shortest, stallAt: stalls[failing - 1]![1], runs };
+}
+
+/** Runs the trial once more for its stacks. */
+export async function locate(runner: ScheduleRunner, { trial, stallAt }: Narrowing, known: Failure): Promise<Located> {
+  const powerLossesAt = trial.meanwhile.filter((step) => aimOf(step)?.kind === 'unsynced').map(momentOf);
+  const crashes = { container: known.check === CRASH_CHECK ? known.container : undefined, at: known.at };
+  const verdict = await runner.verdictOf(trial, {
+    stacks: { ...(stallAt !== undefined && { stallAt }), powerLossesAt, crashes },
+  });
+  const failure = verdict?.failures.find((each) => isSame(each, known));
+  if (failure === undefined || verdict?.stacks === undefined) return { failure: known };
+  const { stacks, problem } = verdict.stacks;
+  return {
+    failure: withSuspects(failure, stacks),
+    ...(stacks.length > 0 && { stacks }),
+    ...(problem && { stacksProblem: problem }),
+  };
+}
+
+function withSuspects(failure: Failure, stacks: readonly ThreadStack[]): Failure {
+  const { anomaly } = failure;
+  if (anomaly === undefined) return failure;
+  const suspects = stacks.flatMap((stack) => {
+    if (stack.cause === 'crash') return [];
+    const { container, tid, at: from, lengthNs, frames } = stack;
+    const where = basename(frames.find((frame) => frame.function)?.function ?? frames[0]?.place ?? '');
+    return [
+      { text: `suspect: ${container}, thread ${tid}, in ${where}`, from, until: from + lengthNs, isSuspect: true },
+    ];
+  });
+  const faults = [...(anomaly.faults ?? []), ...suspects].sort((a, b) => a.from - b.from);
+  return { ...failure, anomaly: { ...anomaly, faults } };
+}
