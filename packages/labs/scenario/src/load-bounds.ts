@@ -18,7 +18,8 @@ const MAINTENANCE: Burst = { factor: 8, most: 3000 };
 const COMMANDS_MAX = 100;
 /** The search for a linearization grows exponentially with the operations that overlap. */
 const CLIENTS_MAX = { usual: 10, linearizable: 4 } as const;
-const HOT_KEYS_MAX = 4;
+/** A cycle of transactions needs several lists. */
+const HOT_KEYS = { usual: [1, 2], lists: [2, 5] } as const;
 
 /** `createsLists`: its transactions make any list that they append to. */
 export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLists: boolean): LoadBounds {
@@ -40,7 +41,7 @@ export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLis
   return {
     clients: takesClients ? CLIENTS_MAX[check.name === 'linearizable' ? check.name : 'usual'] : 0,
     operations: boundOf(operations, hasGrowingReads ? SURGE_WITH_GROWING_READS : SURGE),
-    keys: hasHotKeys ? Math.min(plan.keys.length, HOT_KEYS_MAX) : 0,
+    ...(hasHotKeys && { keys: HOT_KEYS[hasLists ? 'lists' : 'usual'] }),
     maintenance: maintenance === undefined ? 0 : boundOf(maintenance, MAINTENANCE),
   };
 }

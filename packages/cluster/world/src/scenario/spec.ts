@@ -66,8 +66,8 @@ export interface Group {
 export interface LoadBounds {
   readonly clients: number;
   readonly operations: number;
-  /** The hot keys that the added clients keep to. */
-  readonly keys: number;
+  /** How many hot keys the added clients keep to; absent if they use the workload's. */
+  readonly keys?: readonly [least: number, most: number];
   readonly maintenance: number;
 }
 

@@ -12,8 +12,11 @@ type VariationName = keyof Variations;
 
 const LONGEST_STALLS = ['10ms', '50ms', '200ms'];
 const SYNC_TIMES = ['1ms', '4ms', '15ms'];
-/** A burst is meant to last for one of these shares of the time that is left. Stalls need time. */
-const BURST_SHARES = { usual: [1 / 64, 1 / 8, 1 / 2], withStalls: [1 / 8, 1, 1] };
+/**
+ * A burst is meant to last for one of these shares of the time that is left. Clients conflict when they are dense,
+ * while maintenance needs time to meet many stalls.
+ */
+const BURST_SHARES = { surges: [1 / 64, 1 / 64, 1 / 16, 1], maintenance: [1 / 8, 1, 1] };
 
 /** The variation that a drawn step is, if it is one. */
 export const variationOf = (step: WrittenStep): VariationName | undefined =>
@@ -26,9 +29,9 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
   const stream = new RandomStream(seed, 'explore/variations');
   const some = <T>(all: readonly T[]): readonly T[] => (stream.chance(ofFour, 4) ? someOf(stream, all) : []);
   const [stalled, slowed] = [some(variations.stalls), some(variations['slow-syncs'])];
-  // Bursts of load and of maintenance coincide, since their races need both.
+  // Bursts of load and of maintenance begin together, since their races need both.
   const burstAt = inGrains(stream, [from, from + (to - from) / 4]);
-  const burstNs = (healedAt - burstAt) * pick(stream, BURST_SHARES[stalled.length > 0 ? 'withStalls' : 'usual']);
+  const burstNs = (of: keyof typeof BURST_SHARES): number => (healedAt - burstAt) * pick(stream, BURST_SHARES[of]);
   const action = (variation: VariationName, at: SimTime, fault: WrittenFault): Plan[number] => ({
     at,
     seed,
@@ -39,22 +42,26 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
     ...(slowed.length > 0
       ? [action('slow-syncs', from, { disk: 'slow', container: slowed, by: pick(stream, SYNC_TIMES) })]
       : []),
-    ...some(variations.surges).map((each) => action('surges', burstAt, drawSurge(stream, each, burstNs))),
+    ...some(variations.surges).map((each) => action('surges', burstAt, drawSurge(stream, each, burstNs('surges')))),
     ...some(variations.maintenance).map(({ name, maintenance: operations }) =>
-      action('maintenance', burstAt, { maintain: name, operations, every: pauseOf(burstNs / operations) }),
+      action('maintenance', burstAt, {
+        maintain: name,
+        operations,
+        every: pauseOf(burstNs('maintenance') / operations),
+      }),
     ),
   ];
 }
 
 function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number): WrittenFault {
-  const clients = between(stream, [2, most.clients]);
-  const operations = Math.ceil(most.operations / pick(stream, [1, 2, 4]));
+  const clients = between(stream, [most.clients / 2, most.clients]);
+  const operations = Math.ceil(most.operations / pick(stream, [1, 2]));
   return {
     surge: most.name,
     clients,
     operations,
     every: pauseOf((burstNs * clients) / operations),
-    ...(most.keys > 0 && { keys: between(stream, [1, most.keys]) }),
+    ...(most.keys && { keys: between(stream, most.keys) }),
   };
 }
 
