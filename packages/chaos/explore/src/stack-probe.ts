@@ -9,8 +9,9 @@ import { type Crash, ProcessWatch, type ThreadStack } from '@netreel/lab';
 import { type LabSpec, SECOND, type SimTime } from '@netreel/sim';
 
 export interface StackOrder {
-  /** The moments at which all delayed threads are taken: the start of a stall, and just before power losses. */
+  /** All stalled threads are taken when the stall of this time begins. */
   readonly stallAt?: SimTime;
+  /** Just before these times, those that wait for a sync are taken too. */
   readonly powerLossesAt?: readonly SimTime[];
   /** Crashes are taken too. An exit with an error counts only as this container's, at about this time. */
   readonly crashes?: { readonly container?: string | undefined; readonly at: SimTime };
@@ -23,6 +24,8 @@ export interface StackReport {
   /** Why a stack is missing. */
   readonly problem?: string;
 }
+
+type Causes = readonly ThreadStack['cause'][];
 
 const CRASHES_MAX = 3;
 
@@ -46,7 +49,7 @@ export class StackProbe {
 
   stalled(at: SimTime, turnAt: SimTime): void {
     this.stalls.set(turnAt, at);
-    if (at === this.order.stallAt) this.takeDelayed();
+    if (at === this.order.stallAt) this.takeDelayed(['stall']);
   }
 
   crashed(crash: Crash): void {
@@ -55,14 +58,14 @@ export class StackProbe {
     const isNamed =
       this.watch.placeOf(crash.process).name === crashes.container && Math.abs(crash.at - crashes.at) < SECOND;
     const isWanted = crashes.container === undefined ? crash.isCertain : isNamed;
-    if (isWanted && this.crashes++ < CRASHES_MAX) this.take(crash.process, crash);
+    if (isWanted && this.crashes++ < CRASHES_MAX) this.take(crash.process, ['crash'], crash);
   }
 
   /** The next window may reach up to `until`. */
   before(until: SimTime): void {
     if ((this.powerLossesAt[0] ?? Infinity) >= until) return;
     this.powerLossesAt.shift();
-    this.takeDelayed();
+    this.takeDelayed(['stall', 'sync']);
   }
 
   report(): StackReport {
@@ -71,17 +74,18 @@ export class StackProbe {
     return { stalls, stacks: [...this.stacks.values()].sort((a, b) => b.at - a.at), ...(problem && { problem }) };
   }
 
-  private takeDelayed(): void {
-    for (const process of this.watch.living()) if (process.threads().some(({ delay }) => delay)) this.take(process);
+  private takeDelayed(causes: Causes): void {
+    for (const process of this.watch.living())
+      if (process.threads().some(({ delay }) => delay && causes.includes(delay.cause))) this.take(process, causes);
   }
 
   /** A full disk must not change the run. */
-  private take(process: InspectedProcess, crash?: Crash): void {
+  private take(process: InspectedProcess, causes: Causes, crash?: Crash): void {
     let folder: string | undefined;
     try {
       folder = mkdtempSync(join(tmpdir(), 'netreel-core-'));
       for (const stack of this.watch.dump(folder, process, crash).stacks)
-        this.stacks.set(`${process.container} ${stack.tid} ${stack.at}`, stack);
+        if (causes.includes(stack.cause)) this.stacks.set(`${process.container} ${stack.tid} ${stack.at}`, stack);
     } catch (error) {
       this.problem = (error as Error).message;
     } finally {

@@ -1,9 +1,8 @@
 // Finds where in a real program's code a failure began: at its crash, or in the threads that had fallen behind.
 
-import { basename } from 'node:path';
 import type { ThreadStack } from '@netreel/lab';
 import { type SimTime, formatTime } from '@netreel/sim';
-import { type Trial, type WrittenStep, aimOf, endOf, momentOf } from '@netreel/world';
+import { type Trial, type WrittenStep, endOf, momentOf } from '@netreel/world';
 import type { ScheduleRunner } from './schedule-runner.js';
 import { CRASH_CHECK, type Failure, isSame } from './verdict.js';
 
@@ -57,7 +56,7 @@ export async function narrowStalls(
 
 /** Runs the trial once more for its stacks. */
 export async function locate(runner: ScheduleRunner, { trial, stallAt }: Narrowing, known: Failure): Promise<Located> {
-  const powerLossesAt = trial.meanwhile.filter((step) => aimOf(step)?.kind === 'unsynced').map(momentOf);
+  const powerLossesAt = trial.meanwhile.filter((step) => 'power-loss' in faultOf(step)).map(momentOf);
   const crashes = { container: known.check === CRASH_CHECK ? known.container : undefined, at: known.at };
   const verdict = await runner.verdictOf(trial, {
     stacks: { ...(stallAt !== undefined && { stallAt }), powerLossesAt, crashes },
@@ -77,10 +76,9 @@ function withSuspects(failure: Failure, stacks: readonly ThreadStack[]): Failure
   if (anomaly === undefined) return failure;
   const suspects = stacks.flatMap((stack) => {
     if (stack.cause === 'crash') return [];
-    const { container, tid, at: from, lengthNs, frames } = stack;
-    const where = basename(frames.find((frame) => frame.function)?.function ?? frames[0]?.place ?? '');
+    const { container, tid, at: from, lengthNs, cause } = stack;
     return [
-      { text: `suspect: ${container}, thread ${tid}, in ${where}`, from, until: from + lengthNs, isSuspect: true },
+      { text: `suspect: thread ${tid} of ${container} ${cause}s`, from, until: from + lengthNs, isSuspect: true },
     ];
   });
   const faults = [...(anomaly.faults ?? []), ...suspects].sort((a, b) => a.from - b.from);

@@ -71,6 +71,8 @@ export interface Fault {
   readonly join?: Duration;
   /** Let the programs of these containers or services wait before each millisecond of work. */
   readonly slow?: Names;
+  /** Take the processor from single threads of these real containers now and then, while the others run. */
+  readonly stall?: Names;
   /** Let the programs of these containers or services need longer at each start. */
   readonly 'slow-start'?: Names;
   /** Start these containers or services in this order when a boot or restart policy starts them together. */
@@ -81,6 +83,10 @@ export interface Fault {
   readonly bitflip?: Names;
   /** Cut off the end of one file of each of these containers or services. */
   readonly truncate?: Names;
+  /** Add clients to this checked workload, whose operations follow each other closely. */
+  readonly surge?: string;
+  /** Run the maintenance of this checked workload more often. */
+  readonly maintain?: string;
   /** Break the external API in about, or all: hang, refuse, slow, lose-answer, or a status such as 503. */
   readonly outside?: 'hang' | 'refuse' | 'slow' | 'lose-answer' | number;
   /** Make the NATs of these sites forget their flows, as a restart of the router does. */
@@ -114,17 +120,26 @@ export interface Fault {
   readonly path?: string;
   /** With bitflip: number of flipped bits (default: 1). */
   readonly bits?: number;
+  /** With surge: number of added clients (default: 5). */
+  readonly clients?: number;
+  /** With surge: use only so many of the workload's keys; transactions use so many new lists at a time. */
+  readonly keys?: number;
   /**
    * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s) or
-   * outside: slow (2s).
+   * outside: slow (2s); with stall, the longest (50ms).
    */
   readonly by?: Duration;
   /**
    * With corrupt: number of changed bytes (default: 1); with truncate: of lost bytes (default: 1 to 512, at random).
    */
   readonly bytes?: number;
-  /** With kill, freeze or reset: repeat at this interval. */
+  /**
+   * With kill, freeze or reset: repeat at this interval; with surge or maintain: the mean pause between two operations
+   * of a client (default: 10ms).
+   */
   readonly every?: Duration;
+  /** With surge or maintain: end after so many operations (default: 1000). */
+  readonly operations?: number;
   /**
    * With kill, power-loss or kill-engine: when the fault ends, start the containers that it stopped, whatever their
    * restart policy.

@@ -139,7 +139,7 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
 }
 
 function Description({ finding }: { readonly finding: FindingRecord }) {
-  const { check, detail, at, bugs, scheduleLines } = finding;
+  const { check, detail, at, bugs, scheduleLines, unfinished = 'shrinking' } = finding;
   return (
     <>
       <div>
@@ -151,7 +151,7 @@ function Description({ finding }: { readonly finding: FindingRecord }) {
       <div>
         <h4>{t('knownBug')}</h4>
         {bugs.length === 0 ? (
-          <p>{t('noKnownBug')}</p>
+          <p>{t(unfinished === 'shrinking' ? 'noKnownBug' : 'notAttributed')}</p>
         ) : (
           bugs.map((bug) => (
             <p key={bug.name}>

@@ -60,7 +60,7 @@ function Lanes({ anomaly, show }: ViolationProps) {
   );
   const lanesTop = TOP + faults.length * FAULT_LANE;
   const height = lanesTop + clients.length * LANE + 4;
-  const right = Math.max(...x.values());
+  const right = Math.max(...x.values(), ...operations.map((each) => x.get(each.start)! + widthOf(labelOf(each))));
   const width = Math.max(right + 32, ...faults.map(({ from, text }) => x.get(from)! + widthOf(clipped(text))));
   const middleOf = (row: number): number => lanesTop + (row + 0.5) * LANE;
   // The impossible answer comes last, and must be in sight.

@@ -58,6 +58,12 @@ static void *work(void *unused) {
   return NULL;
 }
 
+// Several threads wait at one call site.
+static void *idle(void *unused) {
+  for (int round = 0; round < 100; round++) usleep(1000);
+  return NULL;
+}
+
 static void on_alarm(int signal) { check_state(signal); }
 
 int main(int count, char **words) {
@@ -66,6 +72,7 @@ int main(int count, char **words) {
   signal(SIGALRM, on_alarm);
   if (!strcmp(mode, "locked")) setitimer(ITIMER_REAL, &(struct itimerval){{0, 7000}, {0, 7000}}, NULL);
   pthread_t other;
+  for (int more = 0; more < 4 && !strcmp(mode, "locked"); more++) pthread_create(&other, NULL, idle, NULL);
   int forks = !strcmp(mode, "processes");
   if (!forks) pthread_create(&other, NULL, work, NULL);
   else if (fork() == 0) _exit(work(NULL) != NULL);

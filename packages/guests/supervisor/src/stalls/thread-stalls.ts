@@ -54,7 +54,9 @@ export class ThreadStalls {
     const { site, stalls } = this.next!;
     const { sites } = this.container;
     this.next = undefined;
-    return stalls ? (sites.advance(site, walk) ?? 'stalls') : sites.explore(site, walk);
+    if (stalls) return sites.advance(site, walk) ?? 'stalls';
+    // Another thread may have explored the site while this one waited in its call.
+    return sites.wantsExploring(site) ? sites.explore(site, walk) : undefined;
   }
 
   /** Draws the length of a stall that begins now. */

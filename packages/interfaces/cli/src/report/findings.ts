@@ -9,7 +9,9 @@ import { formatTime } from '@netreel/sim';
 export function repeatLines({ file, recordedRun, stacks = [] }: FindingRecord): string[] {
   const again = `  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`;
   const run = recordedRun === undefined ? ['last'] : runWords(recordedRun);
-  const debug = stacks.map(({ host, container, at }) =>
+  const latest = stacks.filter((stack) =>
+    stack === stacks.find(({ container, cause }) => container === stack.container && cause === stack.cause));
+  const debug = latest.map(({ host, container, at }) =>
     `  ${netreelLine('debug', ...run, '--program', `${host}/${container}`, '--at', formatTime(at))}`);
   return [again, ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...run)}`]), ...debug];
 }

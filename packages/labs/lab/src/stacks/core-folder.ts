@@ -25,6 +25,8 @@ export interface Stack {
 const FRAMES_MAX = 32;
 /** musl has its unwinding tables only in its debug file, and without them gdb guesses wrongly. */
 const BARE_MUSL = /musl[^+]*\.so[.\d]*\+0x/;
+/** gdb takes the words behind these frames for further ones. */
+const GO_OUTERMOST = /^runtime\.(goexit|mstart|mcall|systemstack)$/;
 const HINTS = {
   symbols: 'for more names, install its debug symbols in the image, or set NETREEL_DEBUG_FILES',
   musl: 'for the frames through musl, install musl-dbg in the image',
@@ -54,10 +56,10 @@ function stackOf(process: InspectedProcess, tid: number, byGdb: readonly GdbFram
     const { address } = process.threads().find((each) => each.tid === tid)!;
     return { frames: [{ place: process.placeOf(address) }], hint: byGdb };
   }
-  const frames = byGdb.map(({ address, source, ...name }): Frame => ({
-    ...name,
-    place: source ?? process.placeOf(address),
-  }));
+  const end = byGdb.findIndex((frame) => GO_OUTERMOST.test(frame.function ?? ''));
+  const frames = byGdb
+    .slice(0, end < 0 ? undefined : end + 1)
+    .map(({ address, source, ...name }): Frame => ({ ...name, place: source ?? process.placeOf(address) }));
   // A call through a bad pointer leaves its return address, so only the first frame may lie outside all files.
   const lost = frames.findIndex(({ place }, index) => BARE_MUSL.test(place) || (index > 0 && place.startsWith('0x')));
   if (lost >= 0) {
