@@ -178,7 +178,10 @@ async function search({ file, images = [], shared, broken, symptom }, seed, opti
     ...times,
     findings: ofProgram.filter(counts),
     others: ofProgram.filter((each) => !counts(each)),
-    error: findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))?.detail,
+    error: (
+      findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))
+      ?? result.caveats.find(({ detail }) => detail.startsWith('a bug of Netreel'))
+    )?.detail,
   };
 }
 

@@ -4,9 +4,9 @@ import { DrillWatch, SequenceWatch, SubscriptionLog, latestLinesOf } from '@netr
 import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
 import { type AnyRecord, BrokenAssertion, NEVER, type Recording, type SimTime, Underlay,
-  formatTime } from '@netreel/sim';
+  failureText, formatTime } from '@netreel/sim';
 import { type ReachFilter, judgeReach, surveyReach } from '@netreel/reach';
-import { CaveatCollector, Judge, type Judgement, type LabFold, liveLab } from '@netreel/views';
+import { CaveatCollector, type CaveatGroup, Judge, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, judgePings,
@@ -72,6 +72,8 @@ export class TrialRun {
   readonly fold: LabFold;
   private probes: TrialProbes | undefined;
   private readonly stacks: StackProbe | undefined;
+  /** A server may hide that an error of the simulator has ended one of its processes. By text: a node that had it. */
+  private readonly internalErrors = new Map<string, string>();
   private split: TimeSplit | undefined;
   readonly subscriptions = new SubscriptionLog();
   private readonly lookaheadNs: number;
@@ -96,6 +98,7 @@ export class TrialRun {
           { ...cpuObserver(() => this.fold, scenario, computed), inspector: this.stacks?.watch }));
     const maker = this.maker = new NodeMaker(this.guests);
     if (parts.drill && ('legs' in parts.drill || parts.drill.harm)) maker.onActivity = this.subscriptions.see;
+    maker.onFailure = ({ node, error }) => this.internalErrors.set(failureText(error), node);
     this.caveats = new CaveatCollector(scenario.lab);
     if (scenario.steps.some(expectsNoAnswer)) this.names = new NameCollector(scenario);
     this.world = new World(scenario.lab, {
@@ -193,7 +196,9 @@ export class TrialRun {
     this.split?.end();
     const observed = watch instanceof SequenceWatch ? { sequence: watch.observation() } : observationOf(watch);
     // A drill judges silent members itself, and the faults that a search draws need not meet an operation.
-    const caveats = [...this.caveats.groups(), ...watch ? [] : workloadCaveats(scenario, results, false)];
+    const caveats = [...this.caveats.groups(), ...watch ? [] : workloadCaveats(scenario, results, false),
+      ...[...this.internalErrors].map(([text, node]): CaveatGroup =>
+        ({ kind: 'limit', detail: `a bug of Netreel ended some work: ${text}`, subjects: [node], count: 1 }))];
     const hidesInterleavings = this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
     const imageIds = [...this.ownGuests?.images.answers ?? []].map(([name, { id }]) => [name, id] as const);
     return { ...verdict, ...probes.end(), ...observed, ...(caveats.length > 0 && { caveats }),

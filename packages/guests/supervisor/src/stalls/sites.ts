@@ -16,6 +16,8 @@ export class Site {
   readonly places: Place[] = [];
   /** Where no walk has gone on yet. */
   readonly frontier: Place[] = [];
+  /** The last instructions before generated code, which only single steps can enter. */
+  readonly exits: Place[] = [];
   readonly visited = new Set<number>();
 }
 
@@ -54,9 +56,13 @@ export class Sites {
   }
 
   /** Moves a thread from the site to a drawn instruction. Returns the stop that came first, if one did. */
-  advance({ places }: Site, walk: Walk): Stop | undefined {
-    let stop = places.length === 0 ? undefined : walk.runTo(places[this.drawEarly(places.length)]!);
-    for (let left = this.draws.below(PLACE_ONE_IN); left > 0 && stop === undefined; left--) stop = walk.step();
+  advance({ places, exits }: Site, walk: Walk): Stop | undefined {
+    const leavesFiles = exits.length > 0 && this.stepsLeft > 0 && this.draws.chance(1, 2);
+    const starts = leavesFiles ? exits : places;
+    let stop = starts.length === 0 ? undefined : walk.runTo(starts[this.drawEarly(starts.length)]!);
+    const steps = this.draws.below(leavesFiles ? WALK_STEPS.most : PLACE_ONE_IN);
+    if (leavesFiles) this.stepsLeft -= steps;
+    for (let left = steps; left > 0 && stop === undefined; left--) stop = walk.step();
     return stop;
   }
 
@@ -77,7 +83,12 @@ export class Sites {
       visited.add(walk.address);
       site.steps++;
       this.stepsLeft--;
+      const from = walk.address;
       stop = walk.step(() => keep(frontier));
+      if (stop !== undefined || walk.isInFile()) continue;
+      const exit = walk.place(from);
+      if (exit !== undefined && known === 0) site.exits.push(exit);
+      break;
     }
     if (stop === undefined) keep(frontier);
     return stop;

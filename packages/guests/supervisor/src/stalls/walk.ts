@@ -89,7 +89,7 @@ export class Walk {
   }
 
   /** A runtime reads and moves the code that it generates, and would see a breakpoint there. */
-  private isInFile(address: number): boolean {
+  isInFile(address = this.address): boolean {
     const source = this.space.ranges.at(address)?.source;
     return source?.backing !== undefined && source.shared === undefined;
   }
