@@ -38,7 +38,7 @@ export type { TargetGroup } from './search/application.js';
 export { LeaderFaults, groupOfLeader, leaderName } from './scenario/leader-faults.js';
 export type { Group } from './scenario/spec.js';
 export { type Moment, aimOf, aimedAgain, aimedPlan, testsSyncs } from './search/aim.js';
-export { drawVariations, variationOf } from './search/variations.js';
+export { type Mix, drawVariations, variationOf } from './search/variations.js';
 export type { LoadBounds } from './scenario/spec.js';
 export { sweepPlan } from './search/sweep.js';
 export { causesOf, roleOf } from './search/causes.js';

@@ -12,26 +12,34 @@ type VariationName = keyof Variations;
 
 const LONGEST_STALLS = ['10ms', '50ms', '200ms'];
 const SYNC_TIMES = ['1ms', '4ms', '15ms'];
-/**
- * A burst is meant to last for one of these shares of the time that is left. Clients conflict when they are dense,
- * while maintenance needs time to meet many stalls.
- */
-const BURST_SHARES = { surges: [1 / 64, 1 / 64, 1 / 16, 1], maintenance: [1 / 8, 1, 1] };
+/** A burst is meant to last for one of these shares of the time that is left. A long one meets more stalls. */
+const BURST_SHARES = { dense: [1 / 64], usual: [1 / 32, 1 / 8, 1, 1] };
+
+/** The chance of each variation, in four. Stalls and slow syncs thin out the load, so some runs have load alone. */
+const MIXES = {
+  all: { 'stalls': 4, 'slow-syncs': 4, 'surges': 4, 'maintenance': 4 },
+  load: { 'stalls': 0, 'slow-syncs': 0, 'surges': 4, 'maintenance': 4 },
+  stalls: { 'stalls': 4, 'slow-syncs': 1, 'surges': 2, 'maintenance': 3 },
+  half: { 'stalls': 2, 'slow-syncs': 2, 'surges': 2, 'maintenance': 2 },
+  few: { 'stalls': 1, 'slow-syncs': 1, 'surges': 1, 'maintenance': 1 },
+} satisfies Record<string, Record<VariationName, number>>;
+
+export type Mix = keyof typeof MIXES;
 
 /** The variation that a drawn step is, if it is one. */
 export const variationOf = (step: WrittenStep): VariationName | undefined =>
   step['variation'] as VariationName | undefined;
 
-/** Each variation is on with the chance `ofFour` in four. */
-export function drawVariations({ application, between: [from, to] }: Budget, seed: number, ofFour: number): Plan {
+export function drawVariations({ application, between: [from, to] }: Budget, seed: number, mix: Mix): Plan {
   if (application?.variations === undefined) return [];
   const { variations, healedAt } = application;
   const stream = new RandomStream(seed, 'explore/variations');
-  const some = <T>(all: readonly T[]): readonly T[] => (stream.chance(ofFour, 4) ? someOf(stream, all) : []);
-  const [stalled, slowed] = [some(variations.stalls), some(variations['slow-syncs'])];
+  const some = <Name extends VariationName>(name: Name): readonly Variations[Name][number][] =>
+    stream.chance(MIXES[mix][name], 4) ? someOf<Variations[Name][number]>(stream, variations[name]) : [];
+  const [stalled, slowed, isDense] = [some('stalls'), some('slow-syncs'), mix === 'load'];
   // Bursts of load and of maintenance begin together, since their races need both.
   const burstAt = inGrains(stream, [from, from + (to - from) / 4]);
-  const burstNs = (of: keyof typeof BURST_SHARES): number => (healedAt - burstAt) * pick(stream, BURST_SHARES[of]);
+  const burstNs = (healedAt - burstAt) * pick(stream, BURST_SHARES[isDense ? 'dense' : 'usual']);
   const action = (variation: VariationName, at: SimTime, fault: WrittenFault): Plan[number] => ({
     at,
     seed,
@@ -42,20 +50,16 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
     ...(slowed.length > 0
       ? [action('slow-syncs', from, { disk: 'slow', container: slowed, by: pick(stream, SYNC_TIMES) })]
       : []),
-    ...some(variations.surges).map((each) => action('surges', burstAt, drawSurge(stream, each, burstNs('surges')))),
-    ...some(variations.maintenance).map(({ name, maintenance: operations }) =>
-      action('maintenance', burstAt, {
-        maintain: name,
-        operations,
-        every: pauseOf(burstNs('maintenance') / operations),
-      }),
+    ...some('surges').map((each) => action('surges', burstAt, drawSurge(stream, each, burstNs, isDense))),
+    ...some('maintenance').map(({ name, maintenance: operations }) =>
+      action('maintenance', burstAt, { maintain: name, operations, every: pauseOf(burstNs / operations) }),
     ),
   ];
 }
 
-function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number): WrittenFault {
+function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number, isDense: boolean): WrittenFault {
   const clients = between(stream, [most.clients / 2, most.clients]);
-  const operations = Math.ceil(most.operations / pick(stream, [1, 2]));
+  const operations = Math.ceil(most.operations / (isDense ? 1 : pick(stream, [2, 4])));
   return {
     surge: most.name,
     clients,
