@@ -71,12 +71,8 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
   const withTargets = base.hosts.filter((host) => choice.targets.some((target) => target.host === host));
   const isNarrow = stated.targets !== undefined || (hasPrograms && withTargets.length > 0);
   const ownHosts = (isNarrow ? withTargets : base.hosts).filter((host) => !choice.sparedHosts.has(host));
-  const variations = variationsOf(stated, steps, choice, facts.moments);
   const application: Application = {
-    ...(facts.ranPrograms && Object.values(variations).flat().length > 0 && { variations }),
-    hasRealPrograms: inventory.residents.some(({ isReal }) => isReal),
-    ...(facts.endsWithFinalReads && (stated.quiet ?? stated.lasting) === undefined && { workEndsAt: facts.span.to }),
-    aimsCrashes: facts.ranPrograms && stated['aimed-crashes'],
+    ...variedPartOf(facts, choice),
     ownHosts,
     healedAt,
     hasPrograms,
@@ -124,6 +120,17 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
       ...(isOperated && stated.operations === undefined ? [IRREVERSIBLE_NOTE] : []),
       ...(longerWaitNs > 0 ? [`the wait is ${writeDuration(longerWaitNs)} longer, for a quiet phase at its end`] : []),
     ],
+  };
+}
+
+function variedPartOf(facts: ApplicationFacts, choice: TargetChoice): Partial<Application> {
+  const { stated, steps, moments, ranPrograms, survey, span } = facts;
+  const variations = variationsOf(stated, steps, choice, moments);
+  return {
+    ...(ranPrograms && Object.values(variations).flat().length > 0 && { variations }),
+    ...(facts.endsWithFinalReads && (stated.quiet ?? stated.lasting) === undefined && { workEndsAt: span.to }),
+    hasRealPrograms: survey.inventory.residents.some(({ isReal }) => isReal),
+    aimsCrashes: ranPrograms && stated['aimed-crashes'],
   };
 }
 

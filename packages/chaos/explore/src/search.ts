@@ -53,9 +53,6 @@ const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
 /** Trials in a generation: few at first, for quick feedback, then an eighth of all so far, for many workers. */
 const GENERATION = { least: 20, most: 320, part: 8 } as const;
 
-/** A drawn surge may come after its workload has ended. */
-const isWorkloadTarget = (subject: string): boolean => subject.startsWith('running workload ');
-
 export class Search {
   /** Of all runs so far. */
   caveats: readonly CaveatGroup[] = [];
@@ -180,10 +177,8 @@ export class Search {
     // The children of a failed run would only fail again.
     this.aims.add(schedules[0]!.steps, verdict.failures.length > 0 ? [] : verdict.moments ?? []);
     this.length.saw(schedules.length, verdict.series?.hasRecovered === false);
-    // A drawn fault often meets a container that an earlier one has stopped. The user's own may be misspelt.
-    const isTelling = ({ missedTarget, subjects }: CaveatGroup): boolean => missedTarget === undefined
-      || (budget.steps.length > 0 && missedTarget !== 'stopped' && !subjects.every(isWorkloadTarget));
-    this.caveats = mergeCaveats([...this.caveats, ...verdict.caveats?.filter(isTelling) ?? []]);
+    const telling = verdict.caveats?.filter((caveat) => isTelling(caveat, budget)) ?? [];
+    this.caveats = mergeCaveats([...this.caveats, ...telling]);
     this.hidesInterleavings ||= verdict.hidesInterleavings === true;
     for (const { steps } of schedules) {
       const crashes = steps.flatMap((step) => aimOf(step) ?? []).some(testsSyncs) ? ['aimed-crashes'] : [];
@@ -244,4 +239,13 @@ export class Search {
   private isOver(): boolean {
     return this.deadline.hasPassed || this.host.isOver() || this.triage.isSatisfied;
   }
+}
+
+/** Whether a caveat of a run with drawn faults says something about the scenario. */
+function isTelling({ missedTarget, subjects, detail }: CaveatGroup, { steps }: Budget): boolean {
+  // The run without faults has shown whether the maintenance works.
+  if (missedTarget === undefined) return !/^maintenance \d+ of workload /.test(detail);
+  // A drawn fault often meets a stopped container, or a workload that has ended. The user's own may be misspelt.
+  const isOfWorkload = subjects.every((subject) => subject.startsWith('running workload '));
+  return steps.length > 0 && missedTarget !== 'stopped' && !isOfWorkload;
 }

@@ -23,15 +23,15 @@ export class RecordedPrograms {
   private readonly programs = new Map<string, RecordedProgram>();
   /** All containers with their hosts, whether or not they ran Node.js. */
   private readonly containers = new Set<string>();
-  /** Those that ran real programs. */
-  private readonly real = new Set<string>();
+  /** The containers of real programs, by the keys of `programs`. */
+  private readonly real = new Map<string, string>();
 
   learn({ node: host, records }: Commit): void {
     for (const { at, body } of records) {
       if (isRecord(engineEvents, body, 'ContainerCreated')) this.containers.add(`${host}/${body.name}`);
       if (!isRecord(engineEvents, body, 'ProgramMarked')) continue;
       const { container, pid, program, ended, callNames } = body;
-      if (callNames) this.real.add(`${host}/${container}`);
+      if (callNames) this.real.set(`${host}/${container}/${pid}`, `${host}/${container}`);
       if (!isOfUser(program) || callNames) continue;
       this.programs.set(`${host}/${container}/${pid}`, { host, container, program, endedAt: ended ? at : undefined });
     }
@@ -78,14 +78,15 @@ export class RecordedPrograms {
   /** Undefined where {@link choose} applies: if the name, or without one the run, has Node.js or no real program. */
   chooseReal(name: string | undefined): Choice | undefined {
     const fits = (host: string, container: string): boolean => name === undefined || matchesName(name, host, container);
-    const hosted = [...this.programs.values()].filter(({ host, container }) => !this.real.has(`${host}/${container}`));
+    const hosted = [...this.programs].flatMap(([key, program]) => (this.real.has(key) ? [] : program));
+    const real = [...new Set(this.real.values())];
     if (hosted.some(({ host, container }) => fits(host, container))) return undefined;
-    const chosen = [...this.real].filter((each) => fits(...(each.split('/') as [string, string])));
-    const listed = `real programs ran in ${[...this.real].join(', ')}`;
+    const chosen = real.filter((each) => fits(...(each.split('/') as [string, string])));
+    const listed = `real programs ran in ${real.join(', ')}`;
     if (name === undefined && chosen.length > 1)
       throw new UserError(EXIT.wrong, `choose a container with --program: ${listed}`);
     if (chosen.length > 0) return { name: name ?? chosen[0]!, fits };
-    if (hosted.length > 0 || this.real.size === 0) return undefined;
+    if (hosted.length > 0 || real.length === 0) return undefined;
     throw new UserError(EXIT.missing, `no real program ran in a container ${name}; ${listed}`);
   }
 

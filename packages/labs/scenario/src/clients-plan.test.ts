@@ -18,6 +18,7 @@ it.each([
   ['read: /app/bank.js, transfer: /app/bank.js#move, keys: [a, b]', 'conserved-sum'],
   [QUEUE, 'at-least-once'],
   ["enqueue: { client: 'amqp://u:p?a=b@q:1/v?queue=j$key' }, dequeue: pop $key, keys: 2", 'at-least-once'],
+  ["enqueue: { client: 'amqp://team/a?:p@q:1?queue=j' }, dequeue: pop", 'at-least-once'],
   [LOCK, 'mutual-exclusion'],
 ])('the operations choose the check: %s', (keys, name) => {
   expect(workloadOf(keys)).toMatchObject({ name: 'w', lastsNs: 1e9, container: '', check: { name } });
