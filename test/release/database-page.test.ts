@@ -1,4 +1,4 @@
-// Types docs/databases.md and README's anomaly, with the test images as the official ones.
+// Types docs/databases.md, docs/races.md and README's anomaly, with the test images as the official ones.
 
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,8 +15,9 @@ const { folder } = reader;
 const type = (block: string) => reader.type(`PATH="$PWD:$PATH"\n${block}`);
 const load = (image: string, tag: string) => type(`netreel image load '${testImageFolders(image)[0]}' --tag ${tag}`);
 
+beforeAll(() => symlinkSync(join(ROOT, 'examples'), join(folder, 'examples')));
+
 it('README.md shows the cycle of a write skew', async () => {
-  symlinkSync(join(ROOT, 'examples'), join(folder, 'examples'));
   await load('postgres', 'postgres:15');
   expectAsInReadme(await type(`! ${transcriptOf('README.md', 'console anomaly')[0]![0]}`), 'anomaly');
 });
@@ -31,3 +32,9 @@ it('docs/databases.md leads from a cluster to a shrunk anomaly, and to the safe 
   expect(await type(examine!)).toMatch(/← impossible[^]*still fails[^]*raft/);
   expect(await type(safe!)).toMatch(/✓ .*5 runs/);
 });
+
+it('docs/races.md leads from a released server to its line', async () => {
+  await load('etcd-3.4.16', 'quay.io/coreos/etcd:v3.4.16');
+  for (const [command, shown] of transcriptOf('docs/races.md')) expectShown(await type(`! ${command}`), shown);
+  expect(await type(blocksOf('docs/races.md', 'sh')[0]!)).toMatch(/raft.go:249[^]*gdb -ix[^]*dlv core/);
+}, 900_000);

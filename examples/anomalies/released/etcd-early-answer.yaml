@@ -1,11 +1,13 @@
 # One etcd answers a write before it has synced its log.
+# Source: https://github.com/etcd-io/etcd/issues/14370
+# Fixed: --var image=quay.io/coreos/etcd:v3.4.23
 defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: bookworm }
+vars: { image: "quay.io/coreos/etcd:v3.4.16" }
 steps:
-  - host1: docker run -d --name db -p 2379:2379 -v data:/data test/etcd-${version} etcd --data-dir /data/etcd
+  - host1: docker run -d --name db -p 2379:2379 -v data:/data ${image} etcd --data-dir /data/etcd
       --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://host1:2379
   - wait: 2s
   - workload:

@@ -1,12 +1,14 @@
 # A GRANT overwrites the mark that a table has an index, which CREATE INDEX has just set in the catalogue.
+# Source: https://www.postgresql.org/docs/release/15.9/
+# Fixed: --var image=postgres:15.18
 defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: "15.18" }
+vars: { image: "postgres:15.8" }
 steps:
-  - host1: docker run -d --name db -p 5432:5432 test/postgres-${version}
-  - host1: docker exec db psql -c 'create role reader'
+  - host1: docker run -d --name db -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust ${image}
+  - host1: docker exec db psql -h 127.0.0.1 -U postgres -c 'create role reader'
     within: 10s
   - workload:
       name: indexes

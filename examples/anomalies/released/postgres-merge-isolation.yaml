@@ -1,12 +1,14 @@
 # Under repeatable read, MERGE updates a row that a concurrent transaction has changed, where it must fail.
+# Source: https://www.postgresql.org/docs/release/15.18/
+# Fixed: --var image=postgres:15.18
 defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: "15.18" }
+vars: { image: "postgres:15.17" }
 steps:
-  - host1: docker run -d --name db -p 5432:5432 test/postgres-${version}
-  - host1: docker exec db psql -c 'create table lists (k int primary key, v int[])'
+  - host1: docker run -d --name db -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust ${image}
+  - host1: docker exec db psql -h 127.0.0.1 -U postgres -c 'create table lists (k int primary key, v int[])'
     within: 10s
   - workload:
       name: lists

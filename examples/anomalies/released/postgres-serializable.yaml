@@ -1,11 +1,13 @@
 # Serializable transactions miss a conflict on a row that was just inserted and then updated.
+# Source: https://jepsen.io/analyses/postgresql-12.3
+# Fixed: --var image=postgres:14.5
 defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: "14.5" }
+vars: { image: "postgres:12.3" }
 steps:
-  - host1: docker run -d --name db -p 5432:5432 test/postgres-${version}
+  - host1: docker run -d --name db -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust ${image}
   - workload:
       name: lists
       from: router

@@ -1,11 +1,13 @@
 # A checkpoint misses that a writer has reset the log, and later commits vanish.
+# Source: https://sqlite.org/wal.html#walresetbug
+# Fixed: --var image=test/sqlite-3.53.4
 defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: 3.53.4 }
+vars: { image: test/sqlite-3.51.2 }
 steps:
-  - host1: docker run -d --name db -v data:/data test/sqlite-${version} sleep infinity
+  - host1: docker run -d --name db -v data:/data ${image} sleep infinity
   - host1: docker exec db sqlite3 /data/db 'pragma journal_mode = wal; create table s (k, v, body)'
   - workload:
       name: rows

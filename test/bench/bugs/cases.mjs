@@ -4,27 +4,38 @@
 // `symptom` matches the `CHECK: DETAIL` of the bug; other findings count neither as the bug nor as false.
 // A case with `isCorrectOnly` has no known bug.
 
+import { existsSync } from 'node:fs';
+
 const planted = (system, bugs) =>
   bugs.map((bug) => ({ name: bug, group: system, file: `planted/${system}.yaml`, broken: { bug } }));
 
-/** Each row has a name that begins with the server, the buggy and the fixed version, and the symptom. */
+/** The scenarios whose bugs a search has found are examples. */
+const fileOf = (name) =>
+  [`further/${name}.yaml`, `../../../examples/anomalies/released/${name}.yaml`].find((file) =>
+    existsSync(new URL(file, import.meta.url)),
+  );
+
+/** The name of a scenario begins with its server. */
+const imageOf = (name, version) => `${name.split('-')[0]}-${version}`;
+
+/** Each row has a name, the buggy and the fixed version, and the symptom. */
 const releases = (group, rows) =>
   rows.map(([name, buggy, fixed, symptom]) => ({
     name,
     group,
-    file: `${group}/${name}.yaml`,
-    images: [buggy, fixed].map((version) => `${name.split('-')[0]}-${version}`),
-    shared: { version: fixed },
-    broken: { version: buggy },
+    file: fileOf(name),
+    images: [buggy, fixed].map((version) => imageOf(name, version)),
+    shared: { image: `test/${imageOf(name, fixed)}` },
+    broken: { image: `test/${imageOf(name, buggy)}` },
     symptom,
   }));
 
-const newest = (server, version, file) => ({
-  name: `newest-${server}`,
+const newest = (scenario, version) => ({
+  name: `newest-${scenario.split('-')[0]}`,
   group: 'newest',
-  file,
-  images: [`${server}-${version}`],
-  shared: { version },
+  file: fileOf(scenario),
+  images: [imageOf(scenario, version)],
+  shared: { image: `test/${imageOf(scenario, version)}` },
   isCorrectOnly: true,
 });
 
@@ -112,7 +123,7 @@ export const CASES = [
     ['postgres-merge-isolation', '15.17', '15.18', anomaly('snapshot-isolation of lists')],
     ['postgres-gin-conflicts', '15.3', '15.18', anomaly('serializable of documents')],
   ]),
-  newest('etcd', 'forky', 'further/etcd-compaction.yaml'),
-  newest('postgres', '18.6', 'released/postgres-serializable.yaml'),
-  newest('redis', '8.8.0', 'further/redis-manifest.yaml'),
+  newest('etcd-compaction', 'forky'),
+  newest('postgres-serializable', '18.6'),
+  newest('redis-manifest', '8.8.0'),
 ];

@@ -1,4 +1,4 @@
-// The load of released/sqlite-wal-reset.yaml at full speed on this machine's kernel, until rows are lost or the
+// The load of the case sqlite-wal-reset at full speed on this machine's kernel, until rows are lost or the
 // database is corrupt. It takes the path of a sqlite3 program, and prints the CPU time of each try.
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';

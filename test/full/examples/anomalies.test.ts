@@ -16,7 +16,7 @@ const textOf = (name: string): string => readFileSync(join(GALLERY, name), 'utf8
 const safeOptionsOf = (name: string): string[] => /^# Safe: (--var .*)$/m.exec(textOf(`${name}.yaml`))![1]!.split(' ');
 
 it('each file names its source and its safe setting, and the README lists both', () => {
-  expect(readdirSync(GALLERY).sort()).toEqual(['README.md', ...FINDINGS.map(([name]) => `${name}.yaml`)]);
+  expect(readdirSync(GALLERY).sort()).toEqual(['README.md', ...FINDINGS.map(([name]) => `${name}.yaml`), 'released']);
   for (const [name] of FINDINGS) {
     const source = /^# Source: (https:\S+)$/m.exec(textOf(`${name}.yaml`))![1]!;
     const row = textOf('README.md')

@@ -1,5 +1,5 @@
 // Single releases of servers, for the bugs of `test/bench/bugs`. Each image is named `test/SERVER-VERSION`.
-// A version is a release on conda-forge, or a suite of Debian. No test uses these images.
+// A version is a release on conda-forge, or a suite of Debian. CI uses none of these images.
 
 export const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

@@ -4,9 +4,9 @@ defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: trixie }
+vars: { image: test/etcd-trixie }
 steps:
-  - host1: docker run -d --name db -p 2379:2379 -v data:/data test/etcd-${version} etcd --data-dir /data/etcd
+  - host1: docker run -d --name db -p 2379:2379 -v data:/data ${image} etcd --data-dir /data/etcd
       --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://host1:2379
       --experimental-compaction-batch-limit 10
   - wait: 2s

@@ -4,9 +4,9 @@ defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: "15.18" }
+vars: { image: test/postgres-15.18 }
 steps:
-  - host1: docker run -d --name db -p 5432:5432 test/postgres-${version}
+  - host1: docker run -d --name db -p 5432:5432 ${image}
   - host1: docker exec db psql -c 'create table docs (k int primary key, doc jsonb);
       create index on docs using gin (doc); alter database postgres set enable_seqscan = off'
     within: 10s

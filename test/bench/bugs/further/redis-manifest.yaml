@@ -3,11 +3,11 @@ defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: 7.0.12 }
+vars: { image: test/redis-7.0.12 }
 # On ext4 the next sync of any file saves the new name too, which POSIX does not promise.
 ext4-journal: false
 steps:
-  - host1: docker run -d --name db -p 6379:6379 -v data:/data test/redis-${version}
+  - host1: docker run -d --name db -p 6379:6379 -v data:/data ${image}
       redis-server --dir /data --protected-mode no --appendonly yes --appendfsync always
   - host1: docker exec db redis-cli ping && docker exec db sync
     within: 10s

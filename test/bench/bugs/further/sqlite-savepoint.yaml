@@ -4,11 +4,11 @@ defaults: 3
 hosts: 1
 engine: 29
 images: real
-vars: { version: 3.53.4 }
+vars: { image: test/sqlite-3.53.4 }
 files:
   serve.sh: exec sqlite3 -cmd '.timeout 500' -cmd 'pragma cache_size = 10' -cmd '.bail on' /data/db 2>&1
 steps:
-  - host1: docker run -d --name db -p 7000:7000 -v data:/data -v /serve.sh:/serve.sh test/sqlite-${version}
+  - host1: docker run -d --name db -p 7000:7000 -v data:/data -v /serve.sh:/serve.sh ${image}
       socat TCP-LISTEN:7000,fork,reuseaddr,nodelay 'EXEC:sh /serve.sh,nofork'
   - host1: docker exec db sqlite3 /data/db 'pragma journal_mode = wal; create table orders (v);
       create table stock as select 100 as amount, zeroblob(1000) as notes from generate_series(1, 80)'
