@@ -105,7 +105,7 @@ export { reachAt } from './reexecute/reach.js';
 export { Reexecution } from './reexecute/reexecution.js';
 export { replayOf } from './reexecute/replay.js';
 export { type PacketObserver, watchPackets } from './reexecute/watch-packets.js';
-export { coresFolderOf } from './paths.js';
+export { coresFolderOf } from './record/stored-runs.js';
 export { type TakenCore, takeCores } from './reexecute/take-cores.js';
 export { type Crash, ProcessWatch } from './stacks/process-watch.js';
 export { type ThreadStack, stackLines } from './stacks/thread-stack.js';

@@ -27,10 +27,6 @@ export interface Paths {
 
 const NAME = '.netreel';
 
-/** Where `netreel debug` writes the core files of a run. */
-export const coresFolderOf = ({ home }: Paths, run: string): string =>
-  join(home, 'cores', run.replace(/^\.|[^\w.-]/g, '_'));
-
 /** `cwd`: where the command was called; without it the home is the one in `root`. */
 export function pathsOf(root: string, environment: NodeJS.ProcessEnv, cwd?: string): Paths {
   const { NETREEL_HOME: named = '' } = environment;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DiskBundles, type Journal, checkName } from '@netreel/runtime';
 import { KeptBuilds } from '@netreel/kept-builds';
 import { labsUp } from '../state-files.js';
-import { type Paths, coresFolderOf } from '../paths.js';
+import type { Paths } from '../paths.js';
 
 export interface StoredRun {
   readonly run: string;
@@ -37,6 +37,10 @@ export async function storedRuns(paths: Paths, journal: Journal, nowMs: number):
   }
   return stored;
 }
+
+/** Where `netreel debug` writes the core files of a run. */
+export const coresFolderOf = ({ home }: Paths, run: string): string =>
+  join(home, 'cores', run.replace(/^\.|[^\w.-]/g, '_'));
 
 const derivedFolders = (paths: Paths, run: string): string[] => [join(paths.seek, run), coresFolderOf(paths, run)];
 
