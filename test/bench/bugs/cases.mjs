@@ -18,15 +18,15 @@ const fileOf = (name) =>
 /** The name of a scenario begins with its server. */
 const imageOf = (name, version) => `${name.split('-')[0]}-${version}`;
 
-/** Each row has a name, the buggy and the fixed version, and the symptom. */
+/** Each row has a name, the buggy and the fixed version, the symptom, and perhaps another scenario with its variables. */
 const releases = (group, rows) =>
-  rows.map(([name, buggy, fixed, symptom]) => ({
+  rows.map(([name, buggy, fixed, symptom, scenario = name, variables = {}]) => ({
     name,
     group,
-    file: fileOf(name),
+    file: fileOf(scenario),
     images: [buggy, fixed].map((version) => imageOf(name, version)),
     shared: { image: `test/${imageOf(name, fixed)}` },
-    broken: { image: `test/${imageOf(name, buggy)}` },
+    broken: { image: `test/${imageOf(name, buggy)}`, ...variables },
     symptom,
   }));
 
@@ -123,6 +123,37 @@ export const CASES = [
     ['postgres-merge-isolation', '15.17', '15.18', anomaly('snapshot-isolation of lists')],
     ['postgres-gin-conflicts', '15.3', '15.18', anomaly('serializable of documents')],
   ]),
+  ...releases('watches', [
+    [
+      'etcd-watch-deletion',
+      'bookworm',
+      'forky',
+      /^exactly-once of feed: (gap at the start|lost tail): .* the deletion/,
+    ],
+    ['etcd-watch-slow', 'bookworm', 'forky', /^exactly-once of feed: gap.* not told of the trim/],
+    ['etcd-watch-revision', 'bookworm', 'forky', /^exactly-once of feed: two values/, 'etcd-watch-crash'],
+    ['etcd-watch-crash', 'trixie', 'forky', /^exactly-once of feed: (gap|lost tail).* the deletion/],
+    ['etcd-watch-snapshot', 'trixie', 'forky', /^exactly-once of feed: event before the start/],
+    // 3.4 lacks the setting for earlier snapshots.
+    [
+      'etcd-watch-replay',
+      'bookworm',
+      'forky',
+      /^exactly-once of feed: step back/,
+      'etcd-watch-snapshot',
+      { flags: '' },
+    ],
+  ]),
+  ...[
+    ['redis-streams', 'redis-8.8.0'],
+    ['nats-streams', 'nats-2.10'],
+  ].map(([name, image]) => ({
+    name,
+    group: 'streams',
+    file: `servers/${name}.yaml`,
+    images: [image],
+    isCorrectOnly: true,
+  })),
   newest('etcd-compaction', 'forky'),
   newest('postgres-serializable', '18.6'),
   newest('redis-manifest', '8.8.0'),

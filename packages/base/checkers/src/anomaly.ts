@@ -16,6 +16,8 @@ export interface Anomaly {
   readonly cycle?: readonly CycleStep[];
   /** Of transactions: the strongest isolation level that the history satisfies, or `none`. */
   readonly satisfies?: string;
+  /** Anomalies of further kinds in the same history. */
+  readonly others?: readonly Anomaly[];
 }
 
 /**
@@ -74,6 +76,8 @@ export interface ShownOperation extends Pick<ClientOperation, 'client' | 'start'
   readonly reason: string;
   /** Whether this is the operation whose answer cannot be right. */
   readonly isWrong: boolean;
+  /** It is a moment in a subscription. */
+  readonly isReader?: true;
   /** Its name in the anomaly's cycle. */
   readonly label?: string;
   /** Of a transaction: the parts of `text`. */
@@ -108,7 +112,7 @@ export function showOperation(operation: ClientOperation, isWrong: boolean): Sho
 /** Such as `write 17`, `cas 17 to 18` or `read → 17`. Except in a transaction, the key is left to the detail. */
 export function describeOperation(operation: ClientOperation): string {
   if (operation.statements !== undefined) return describeStatements(operation).join('; ');
-  const { type, value, old, from, to, amount, result, phase } = operation;
+  const { type, value, old, from, to, amount, result, phase, position } = operation;
   const name = phase === 'first' || phase === 'final' ? `${phase} ${type}` : type;
   const what =
     type === 'transfer' && from !== undefined
@@ -116,6 +120,7 @@ export function describeOperation(operation: ClientOperation): string {
       : value === undefined
         ? ''
         : `${old === undefined ? '' : ` ${describeValue(old)} to`} ${describeValue(value)}`;
+  if (position !== undefined) return `${name}${what} ${type === 'trim' ? 'before' : 'at'} ${position}`;
   return `${name}${what}${result === undefined ? '' : ` → ${describeValue(result)}`}`;
 }
 

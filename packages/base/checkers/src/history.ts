@@ -25,6 +25,32 @@ export interface Invocation {
   readonly amount?: number;
   /** Of an operation of the type `transaction`, in their order. */
   readonly statements?: readonly Statement[];
+  /** In a feed: before which a trim removes the events, or where the server has put a change. */
+  readonly position?: string;
+}
+
+/** How a reader of a feed behaves. */
+export const HABITS = ['stay', 'resume', 'oldest', 'slow', 'ahead'] as const;
+export type Habit = (typeof HABITS)[number];
+
+/** What a reader asked for on one connection, and what it got. */
+export interface Subscription {
+  readonly habit: Habit;
+  readonly after: string;
+  /** An event is a published value or a deletion; null if it is not the workload's. */
+  readonly events: readonly (readonly [at: number, position: string, event: number | string | null])[];
+  /** Why it broke off. */
+  readonly ending?: string;
+  /** The server said that the next events are gone, and perhaps which is its oldest position. */
+  readonly hasExpired?: true;
+  readonly oldest?: string;
+}
+
+export interface FeedTraits {
+  /** Even numeric positions have no order of their own. */
+  readonly isOpaque: boolean;
+  /** The server tells a reader that a trim has passed it, and so may skip nothing in silence. */
+  readonly announcesTrims: boolean;
 }
 
 /** One operation of one client. */
@@ -48,6 +74,7 @@ export interface ClientOperation extends Invocation {
   readonly oddExchange?: Exchange;
   /** When the round began to which a write to a group belongs. */
   readonly roundAt?: number;
+  readonly subscription?: Subscription;
 }
 
 /** One operation in its raw form, shortened. */
@@ -95,6 +122,7 @@ export interface ClientHistory {
   readonly timeoutNs: number;
   /** How long a client trusts a lock, from the start of its acquire. */
   readonly leaseNs?: number;
+  readonly feed?: FeedTraits;
   /** In the order in which they ended. Times are nanoseconds of the lab's clock. */
   readonly operations: readonly ClientOperation[];
   readonly unfinished?: Unfinished;

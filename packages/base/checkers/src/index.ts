@@ -13,18 +13,21 @@ export { type Evidence, type Span, evidenceOf, finalAnswersOf, overlaps, silentT
 export { elleHistoryOf } from './elle.js';
 export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
-export { DECLINED, sumOf } from './history.js';
+export { DECLINED, HABITS, sumOf } from './history.js';
 export type {
   CalibrationResult,
   ClientHistory,
   ClientOperation,
   Exchange,
+  FeedTraits,
   Group,
   GroupHistory,
+  Habit,
   Invocation,
   Settling,
   Unfinished,
   Statement,
+  Subscription,
 } from './history.js';
 export { judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
@@ -33,4 +36,7 @@ export type { Model } from './models.js';
 export { type HistoryPart, joinHistoryParts } from './partial-history.js';
 export type { ReadBackRecord, ReadPage, Reading, SentWrite } from './read-back.js';
 export { judgeReadBack, provenWritesOf, withoutEchoes } from './read-back.js';
+export { findWrongEvents, laggingReadersOf } from './subscriptions/check.js';
+export { deletionOf, eventOf } from './subscriptions/feed-log.js';
+export { isNumeric } from './subscriptions/positions.js';
 export { ISOLATION_LEVELS, type IsolationLevel, findIsolationAnomaly } from './transactions/isolation.js';

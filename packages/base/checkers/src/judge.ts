@@ -12,7 +12,7 @@ export interface HistoryQuestion extends CheckSettings {
 
 /** Undefined only if the workload came to its end and its history passes the check. */
 export function judgeClientHistory(
-  { data, keys, operations: recorded, unfinished, leaseNs }: ClientHistory,
+  { data, keys, operations: recorded, unfinished, leaseNs, feed }: ClientHistory,
   { check, model, total }: HistoryQuestion,
 ): Anomaly | undefined {
   // A replica may lag behind a linearizable service, so only its last local read is bound to real time.
@@ -20,7 +20,12 @@ export function judgeClientHistory(
   const bound = isTimed ? recorded.filter(({ isLocal, phase }) => !isLocal || phase === 'final') : recorded;
   // Messages need not name the only key, which the operations may not even use.
   const operations = keys.length > 1 || model !== undefined ? bound : bound.map(withoutKey);
-  const found = DATA_TYPES[model === undefined ? data : 'custom'].checks[check]!(operations, { model, total, leaseNs });
+  const found = DATA_TYPES[model === undefined ? data : 'custom'].checks[check]!(operations, {
+    model,
+    total,
+    leaseNs,
+    feed,
+  });
   if (unfinished === undefined) return found;
   const { kind, detail } = unfinished;
   // An answer that the client could not read is no evidence against the system.

@@ -29,6 +29,7 @@ export function variationsOf(
     'slow-syncs': stated['slow-syncs'] && syncs ? namesOf(containers) : [],
     'surges': workloads.filter(({ clients }) => stated.surges && clients > 0),
     'maintenance': workloads.filter(({ maintenance }) => stated.maintenance && maintenance > 0),
+    'subscribers': workloads.filter(({ feed }) => stated.subscribers && feed),
   };
 }
 

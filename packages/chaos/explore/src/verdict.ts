@@ -5,7 +5,7 @@ import type { SimTime } from '@netreel/sim';
 import type { Anomaly } from '@netreel/checkers';
 import type { CaveatGroup, Judgement } from '@netreel/views';
 import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
-import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
+import { type CheckOutcome, type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
@@ -113,6 +113,7 @@ export function verdictOf(
   const isSometimes = ({ kind, isGoal }: Judgement): boolean => isGoal ?? kind === 'sometimes';
   const steps = evaluateSteps(scenario, results, ending, isCutShort)
     .filter(({ held }) => !held)
+    .flatMap(byAnomaly)
     .map(({ name, kind = 'step', step, detail, at = until, anomaly }): Failure => {
       const result = results.find(({ index }) => index + 1 === step);
       return {
@@ -149,6 +150,18 @@ export function verdictOf(
     virtualNs: until,
     quiet: longestWait(results),
   };
+}
+
+/** Each kind of anomaly is a failure of its own, so that a common one hides no rare one. */
+function byAnomaly(outcome: CheckOutcome): CheckOutcome[] {
+  if (outcome.anomaly?.others === undefined) return [outcome];
+  const { others, ...first } = outcome.anomaly;
+  return [first, ...others].map((anomaly) => ({
+    ...outcome,
+    anomaly,
+    detail: `${anomaly.kind}: ${anomaly.detail}`,
+    at: anomaly.operations.find(({ isWrong }) => isWrong)!.end,
+  }));
 }
 
 /** The kind of a failure: its message up to the colon, without numbers and ids. */

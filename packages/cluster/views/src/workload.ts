@@ -34,7 +34,9 @@ export function readGroupRecord(output: string): GroupRecord | undefined {
 /** The clients' operations as requests. Each round that a client spent waiting in vain is one more failure. */
 export function loadOf({ operations, roundNs, timeoutNs, group }: ClientHistory): LoadRecord {
   const reasons = new Map<string, number>();
-  const worked = group ? bestOfRounds(operations) : operations.filter(({ phase }) => phase === undefined);
+  const worked = group
+    ? bestOfRounds(operations)
+    : operations.filter(({ phase, subscription }) => !phase && !subscription);
   const generalOf = generalReasonsOf(worked.filter((each) => !isAnswered(each)).map(({ reason = '' }) => reason));
   const requests = worked
     .flatMap((operation) => {
@@ -102,7 +104,8 @@ export function describeClientHistory(history: ClientHistory): string {
  * The anomaly's operations and faults as aligned lines, in the order of time, and then the edges of its cycle. `timeOf`
  * writes a moment.
  */
-export function anomalyLines({ operations, faults = [], cycle = [] }: Anomaly, timeOf = inMicroseconds): string[] {
+export function anomalyLines(anomaly: Anomaly, timeOf = inMicroseconds): string[] {
+  const { operations, faults = [], cycle = [], others = [] } = anomaly;
   const textWidth = Math.max(...operations.map((operation) => headingOf(operation).length));
   const rows = [
     ...faults.map(({ text, from, until }) => ({
@@ -113,12 +116,12 @@ export function anomalyLines({ operations, faults = [], cycle = [] }: Anomaly, t
       statements: [],
     })),
     ...operations.map((operation) => {
-      const { client, start, end, outcome, reason, isWrong, statements = [] } = operation;
+      const { client, start, end, outcome, reason, isWrong, isReader, statements = [] } = operation;
       const note = isWrong ? '← impossible' : outcome === 'ok' ? '' : `${outcome}${reason === '' ? '' : `: ${reason}`}`;
       return {
         from: start,
-        until: outcome === 'unknown' ? '?' : timeOf(end),
-        who: client === 0 ? 'checker' : `client ${client}`,
+        until: outcome === 'unknown' ? '?' : isReader ? '' : timeOf(end),
+        who: client === 0 ? 'checker' : `${isReader ? 'reader' : 'client'} ${client}`,
         text: `${headingOf(operation).padEnd(textWidth)}  ${note}`,
         statements,
       };
@@ -131,7 +134,11 @@ export function anomalyLines({ operations, faults = [], cycle = [] }: Anomaly, t
     const head = `${from.padStart(widthOf('from'))} – ${until.padEnd(widthOf('until'))}  ${who.padEnd(widthOf('who'))}`;
     return [`${head}  ${text}`.trimEnd(), ...statements.map((each) => `${' '.repeat(head.length)}    ${each}`)];
   });
-  return [...lines, ...edgeLines(cycle, operations.length)];
+  return [
+    ...lines,
+    ...edgeLines(cycle, operations.length),
+    ...others.flatMap((each) => [`also ${each.kind}: ${each.detail}`, ...anomalyLines(each, timeOf)]),
+  ];
 }
 
 /** The statements of a transaction stand below its heading. */

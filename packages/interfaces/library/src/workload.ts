@@ -17,6 +17,11 @@ export interface OperationCall {
   readonly from: string;
   readonly to: string;
   readonly amount: number;
+  /** For `subscribe`: the last position that the reader has, and the number that follows it. */
+  readonly after?: string;
+  readonly next?: string;
+  /** For `trim`: the oldest position to keep. */
+  readonly position?: string;
   /** From 1; client 0 makes the first and the final reads. */
   readonly client: number;
   /** Unique, as an idempotency key. */
@@ -51,6 +56,26 @@ export interface TransactionOptions {
   readonly pipelined?: boolean;
 }
 
+/** Either `client`, or `publish` and `subscribe`. */
+export interface SubscriptionOptions {
+  /** An `etcd://`, `redis://` or `nats://` URL. */
+  readonly client?: string;
+  readonly publish?: WorkloadOperation;
+  readonly delete?: WorkloadOperation;
+  readonly trim?: WorkloadOperation;
+  /** A function is called again and again: `{ call, position: '.id', value: '.value' }` returns a list of events. */
+  readonly subscribe?: WorkloadOperation;
+  readonly readers?: readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[];
+  /** The share of the changes that are deletes: `'30%'` by default. */
+  readonly deletes?: string;
+  /** The mean time between two trims: a second by default. */
+  readonly trimEvery?: Duration | 'never';
+  /** With `client`: the bytes of padding in each event, 256 by default. */
+  readonly size?: number;
+  /** Positions have no order of their own, even if they look like numbers. */
+  readonly opaque?: boolean;
+}
+
 /** The keys of a scenario's `workload`. */
 export interface WorkloadOptions {
   /** For messages: `workload` by default. */
@@ -81,6 +106,7 @@ export interface WorkloadOptions {
   /** A client program that keeps running, or a `postgres://` or `mysql://` URL. Operations are then lines to it. */
   readonly session?: string | { readonly run: string; readonly echo?: string };
   readonly transactions?: TransactionOptions;
+  readonly subscriptions?: SubscriptionOptions;
   readonly enqueue?: WorkloadOperation;
   /** Takes one message and returns it, or returns null or undefined if the queue is empty. */
   readonly dequeue?: WorkloadOperation;

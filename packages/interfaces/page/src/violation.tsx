@@ -1,5 +1,6 @@
 // The operations of a workload that contradict each other, as bars of their clients beside the faults.
 
+import { Fragment } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Anomaly, ShownOperation } from '@netreel/checkers';
 import { Cycle } from './cycle.js';
@@ -47,6 +48,12 @@ export function Violation({ anomaly, show }: ViolationProps) {
     <>
       {anomaly.cycle !== undefined && <Cycle cycle={anomaly.cycle} show={show} />}
       <Lanes anomaly={anomaly} show={show} />
+      {anomaly.others?.map((each) => (
+        <Fragment key={each.kind}>
+          <p>{`${each.kind}: ${each.detail}`}</p>
+          <Lanes anomaly={each} show={show} />
+        </Fragment>
+      ))}
     </>
   );
 }
@@ -74,7 +81,7 @@ function Lanes({ anomaly, show }: ViolationProps) {
         {faults.length > 0 && <text y={TOP + FAULT_TEXT}>{t('faults')}</text>}
         {clients.map((client, row) => (
           <text key={client} y={middleOf(row) + 4}>
-            {client === 0 ? t('checker') : `${t('client')} ${client}`}
+            {nameOfLane(operations.find((each) => each.client === client)!)}
           </text>
         ))}
       </svg>
@@ -186,6 +193,8 @@ function Bar({
   );
 }
 
+const nameOfLane = ({ client, isReader }: ShownOperation): string =>
+  client === 0 ? t('checker') : `${t(isReader ? 'reader' : 'client')} ${client}`;
 const withTarget = (text: string, target: string): string => (target === '' ? text : `${text} @${target}`);
 /** The cycle above has the statements of a transaction with a label. */
 const labelOf = ({ text, target, label = text }: ShownOperation): string => withTarget(label, target);

@@ -3,7 +3,7 @@
 
 import type { DatabaseLogin, ProtocolOperation } from '@netreel/load';
 
-interface ClientUrl {
+export interface ClientUrl {
   readonly scheme: string;
   readonly user: string;
   readonly password: string | undefined;
@@ -62,8 +62,8 @@ export function databaseLoginOf(text: string): DatabaseLogin | string {
   };
 }
 
-/** A text says what is wrong. The login is not percent-encoded. */
-export function builtInClientOf(type: string, text: string, command?: string): ProtocolOperation | string {
+/** A text says what is wrong. The login is not percent-encoded. Maintenance and feeds have no `type` to check. */
+export function builtInClientOf(type: string | undefined, text: string, command?: string): ProtocolOperation | string {
   const url = partsOf(text);
   if (url !== undefined && url.scheme in USUAL_USERS) return 'the URL of a database belongs to session or transactions';
   if (url !== undefined && demandsTls(url)) return NO_TLS;
@@ -71,7 +71,7 @@ export function builtInClientOf(type: string, text: string, command?: string): P
     return 'expected a URL of amqp, nats, redis or zookeeper, such as nats://$target';
   const scheme = url.scheme as ProtocolOperation['scheme'];
   const types = CLIENT_OPERATIONS[scheme];
-  if (command === undefined && !types.includes(type)) return `the client for ${scheme} has only ${types.join(', ')}`;
+  if (type !== undefined && !types.includes(type)) return `the client for ${scheme} has only ${types.join(', ')}`;
   // A login without a colon is a token of NATS, or the password of Redis.
   const [user, password] =
     url.password === undefined && scheme !== 'amqp' ? ['', url.user] : [url.user, url.password ?? ''];
@@ -96,7 +96,7 @@ export function builtInClientOf(type: string, text: string, command?: string): P
   };
 }
 
-function partsOf(text: string): ClientUrl | undefined {
+export function partsOf(text: string): ClientUrl | undefined {
   // Clients of NATS take a list of whole URLs. The first one's login serves all.
   const joined = text.trim().replace(/,\s*\w+:\/\/(?:[^,@]*@)?/g, ',');
   const [, scheme, user = '', password, address, path = '', query = ''] = URL_PARTS.exec(joined) ?? [];

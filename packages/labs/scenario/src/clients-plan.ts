@@ -31,6 +31,7 @@ import { checkPair, holdKeys, holdOf } from './paired-operations.js';
 import { patterns } from './request-shape.js';
 import { type WrittenPauses, pausesOf } from './pause-shape.js';
 import { type Mistake, SessionReader, type WrittenSession } from './session-plan.js';
+import { FeedReader, subscriptionsShape } from './subscriptions-shape.js';
 import { listsOf, promisedLevelOf, transactionOperationsOf, transactionsShape } from './transactions-shape.js';
 import { boundsProblem, duration, flag, oneOf, text, whole, word } from './values.js';
 
@@ -61,6 +62,7 @@ export const clientsKeys = {
     .optional()
     .describe('A client program that keeps running, or a postgres:// or mysql:// URL. Operations are lines to it'),
   transactions: transactionsShape.optional().describe('Transactions that read lists and append to them'),
+  subscriptions: subscriptionsShape.optional().describe('Publishers and readers of a watch, a log or an event stream'),
   group: groupShape
     .optional()
     .describe('The targets are the members of one replicated server, between which clients fail over'),
@@ -103,8 +105,10 @@ type Written = z.output<z.ZodObject<typeof clientsKeys>>
 export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES), 'leader', FINAL_READ];
 
 /** `intervalNs`: from one operation of any client to the next, on average. */
-export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
-  const data = dataTypeOf(written, mistake);
+export function clientsPlanOf(stated: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
+  const data = dataTypeOf(stated, mistake);
+  const feed = stated.subscriptions && new FeedReader({ ...stated, subscriptions: stated.subscriptions }, mistake);
+  const written: Written = feed?.isBase64 ? { ...stated, encoding: 'base64' } : stated;
   const { name, group, transactions, keys: given = 1, clients = group ? 1 : 5, to: targets = [] } = written;
   if (clients > CLIENTS_MAX) throw mistake(['clients'], boundsProblem(clients, 1, CLIENTS_MAX));
   const lists = transactions && listsOf(written.keys, Math.ceil(written.for / Math.max(1, intervalNs)), mistake);
@@ -130,12 +134,8 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     isBase64: written.encoding === 'base64',
     ...holdOf(written, data, mistake),
   };
-  const hasSessions =
-    SESSION_KEYS.some((key) => written[key] !== undefined)
-    || [...operationsOf(written).map((each) => each.given), ...(written.maintenance ?? [])].some(
-      ({ before, form, multipart, upload }) => (before ?? form ?? multipart ?? upload) !== undefined,
-    );
-  const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
+  const own = feed?.operations ?? operationsOf(written);
+  const sessions = hasSessions(written, own) ? new SessionReader(written, 'operations', mistake) : undefined;
   const planOf = ({ path, type, given: each }: GivenOperation, defaults: Written): OperationPlan => {
     const isMaintenance = path[0] === MAINTENANCE;
     let found = operationPlanOf(type === FINAL_READ ? 'read' : type, each, defaults, data);
@@ -152,7 +152,9 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   const ofTransactions = transactions ? transactionOperationsOf({ ...written, transactions }, planIn, mistake) : [];
   const maintenance =
     written.maintenance && maintenanceOf(written.maintenance, written.session ?? transactions?.client, planIn, mistake);
-  const operations = [...ofTransactions, ...operationsOf(written).map((each) => planOf(each, written))];
+  const operations = [...ofTransactions, ...own.map((each) => planOf(each, written))].map(
+    (each) => feed?.complete(each) ?? each,
+  );
   checkUse(written, data, [...operations, ...(maintenance ?? [])], mistake);
   checkPair({ ...plan, operations }, mistake);
   const { via, pause, 'keep-alive': keepsAlive } = written;
@@ -163,12 +165,19 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     ...(via && { via }),
     ...(keepsAlive && { keepsAlive }),
     ...(group && { group }),
+    ...(feed && { feed: feed.plan }),
     ...(pause && { pause: pausesOf(pause) }),
     ...(written.check === 'liveness' && { mayForget: true }),
     ...(written.calibrate && written.check !== 'liveness' && { calibrates: true }),
     ...(sessions && { session: sessions.plan }),
   };
 }
+
+const hasSessions = (written: Written, operations: readonly GivenOperation[]): boolean =>
+  SESSION_KEYS.some((key) => written[key] !== undefined)
+  || [...operations.map((each) => each.given), ...(written.maintenance ?? [])].some(
+    ({ before, form, multipart, upload }) => (before ?? form ?? multipart ?? upload) !== undefined,
+  );
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, index) => String(index + 1));
 
@@ -230,6 +239,12 @@ function operationsOf(written: Written): GivenOperation[] {
 }
 
 function dataTypeOf(written: Written, mistake: Mistake): DataTypeName {
+  if (written.subscriptions !== undefined) {
+    const other =
+      operationsOf(written)[0]?.path[0] ?? (['transactions', 'model', 'group'] as const).find((key) => written[key]);
+    if (other === undefined) return 'subscriptions';
+    throw mistake([other], `${other} and subscriptions need a workload each`);
+  }
   if (written.transactions !== undefined) {
     const other =
       operationsOf(written).find(({ type }) => type !== FINAL_READ)?.path[0]
@@ -246,7 +261,10 @@ function dataTypeOf(written: Written, mistake: Mistake): DataTypeName {
   const changes = (Object.keys(CHANGES) as ChangeName[]).filter((type) => written[type] !== undefined);
   const [first] = changes;
   if (first === undefined)
-    throw mistake([], `a checked workload needs one of ${Object.keys(CHANGES).join(', ')}, or transactions`);
+    throw mistake(
+      [],
+      `a checked workload needs one of ${Object.keys(CHANGES).join(', ')}, transactions or subscriptions`,
+    );
   const other = changes.find((type) => CHANGES[type].data !== CHANGES[first].data);
   if (other !== undefined) throw mistake([other], `${first} and ${other} need a workload each, or a model`);
   const { data } = CHANGES[first];

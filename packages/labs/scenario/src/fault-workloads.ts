@@ -2,7 +2,8 @@
 
 import { MILLISECOND } from '@netreel/sim';
 import { row } from './fault-row.js';
-import { whole, word } from './values.js';
+import { habitsShape, trimEveryShape } from './subscriptions-shape.js';
+import { share, whole, word } from './values.js';
 
 const DEFAULTS = { clients: 5, operations: 1000, everyNs: 10 * MILLISECOND } as const;
 
@@ -30,6 +31,31 @@ export const WORKLOAD_FAULTS = {
           operations,
           everyNs: every ?? DEFAULTS.everyNs,
           ...(keys !== undefined && { keys }),
+        },
+      },
+    ],
+  }),
+  subscribe: row({
+    scope: 'host',
+    description: 'Add readers to this workload with subscriptions, or change how often it deletes and trims',
+    value: word,
+    example: 'feed',
+    ownParameters: {
+      'readers': habitsShape.describe(
+        'With subscribe: the habits of added readers (default: resume, if no rate is given)',
+      ),
+      'deletes': share.describe('With subscribe: the share of the changes that are deletes'),
+      'trim-every': trimEveryShape.describe('With subscribe: the mean time between two trims, or never'),
+    },
+    selectors: [],
+    rules: (workload, { readers, deletes, 'trim-every': trimEveryNs }) => [
+      {
+        effect: {
+          kind: 'subscribe',
+          workload,
+          readers: readers ?? ((deletes ?? trimEveryNs) === undefined ? ['resume'] : []),
+          ...(deletes !== undefined && { deletesPpm: deletes }),
+          ...(trimEveryNs !== undefined && { trimEveryNs }),
         },
       },
     ],

@@ -23,7 +23,7 @@ const HOT_KEYS = { usual: [1, 2], lists: [2, 5] } as const;
 
 /** `createsLists`: its transactions make any list that they append to. */
 export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLists: boolean): LoadBounds {
-  const { operations, maintenance, clients, group, data } = plan;
+  const { operations, maintenance, clients, group, data, feed } = plan;
   const own = clients * Math.ceil(plan.forNs / plan.roundNs);
   const boundOf = (all: typeof operations, { factor, most }: Burst): number =>
     Math.min(factor * own, all.some(({ transport }) => transport.kind === 'command') ? COMMANDS_MAX : most);
@@ -40,8 +40,9 @@ export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLis
   const hasHotKeys = hasLists ? createsLists : plan.keys.length > 1;
   return {
     clients: takesClients ? CLIENTS_MAX[check.name === 'linearizable' ? check.name : 'usual'] : 0,
-    operations: boundOf(operations, hasGrowingReads ? SURGE_WITH_GROWING_READS : SURGE),
+    operations: boundOf(operations, hasGrowingReads || feed ? SURGE_WITH_GROWING_READS : SURGE),
     ...(hasHotKeys && { keys: HOT_KEYS[hasLists ? 'lists' : 'usual'] }),
     maintenance: maintenance === undefined ? 0 : boundOf(maintenance, MAINTENANCE),
+    ...(feed && { feed: { readers: feed.readers, deletes: feed.deletesPpm > 0, trimEveryNs: feed.trimEveryNs } }),
   };
 }

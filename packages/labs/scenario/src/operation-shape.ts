@@ -37,22 +37,23 @@ export interface GivenOperation {
   readonly given: WrittenOperation;
 }
 
-/** One line, whose form says what it is, or the long form. */
-export const operationShape = z
+/** One line, whose form says what it is. */
+export const shortForm = z
   .string()
   .trim()
   .min(1)
   .transform((line): WrittenOperation => {
     if (REQUEST.test(line) || /^https?:\/\//.test(line)) return { http: line };
     return FUNCTION.test(line) ? { call: line } : { run: line };
-  })
-  .or(longForm);
+  });
+
+export const operationShape = shortForm.or(longForm);
 
 /** How the operation `type` is carried out; a string says what is wrong. */
 export function transportOf(
   type: string,
   written: WrittenOperation,
-  defaults: RequestDefaults & { readonly session?: SessionSource | undefined },
+  defaults: RequestDefaults & { readonly session?: SessionSource | undefined; readonly subscriptions?: unknown },
 ): Transport | string {
   const { http, run, call, client, body } = written;
   const command = type === MAINTENANCE && client !== undefined ? run : undefined;
@@ -65,7 +66,8 @@ export function transportOf(
   );
   if (http === undefined && stray !== undefined) return `${stray} belongs to http`;
   const { session } = defaults;
-  if (client !== undefined) return builtInClientOf(type, client, command);
+  if (client !== undefined)
+    return builtInClientOf((command ?? defaults.subscriptions) ? undefined : type, client, command);
   if (run !== undefined) return session ? { kind: 'line', session, line: run } : { kind: 'command', line: run };
   if (call !== undefined) {
     const [, file, name = type] = FUNCTION.exec(call.trim()) ?? [];
@@ -73,7 +75,7 @@ export function transportOf(
   }
   const template = templateOf({ ...written, http: http! }, defaults);
   if (typeof template === 'string') return template;
-  const hasMethod = type === 'read' || type === MAINTENANCE || http!.trim().startsWith(template.method);
+  const hasMethod = ['read', 'subscribe', MAINTENANCE].includes(type) || http!.trim().startsWith(template.method);
   const isWhole = template.url.startsWith('http') || (written.before !== undefined && template.url.startsWith('$'));
   return hasMethod && isWhole ? { kind: 'http', ...template } : WHOLE_URL;
 }

@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import {
+  FEED_PLACEHOLDERS,
   PLACEHOLDER,
   type RequestPlan,
   type RequestTemplate,
@@ -69,12 +70,13 @@ export class SessionReader {
   private readonly known: Set<string>;
 
   constructor(
-    private readonly written: WrittenSession,
+    private readonly written: WrittenSession & { readonly subscriptions?: unknown },
     private readonly kind: 'steady' | 'operations',
     private readonly mistake: Mistake,
   ) {
     const { setup = [], login = [], cookies = true, secrets = [] } = written;
     this.known = new Set(kind === 'steady' ? ['id', 'uuid'] : RESERVED);
+    if (written.subscriptions) for (const name of FEED_PLACEHOLDERS) this.known.add(name);
     for (const name of secrets) this.define(['secrets'], name, this.known);
     this.plan = {
       setup: this.read(['setup'], setup, this.known),

@@ -31,7 +31,7 @@ export class Dialer {
   constructor(private readonly via: readonly string[] = []) {}
 
   /** A connection, or why there is none. Earlier attempts stay open, and the first to succeed wins. */
-  *connect(sys: Sys, address: HttpAddress, until: SimTime): Operation<TcpSocket | string> {
+  *connect(sys: Sys, address: HttpAddress, until: SimTime, receiveBufferBytes = 0): Operation<TcpSocket | string> {
     const hosts = this.nextOrder(this.hostsFor(address), sys.now());
     // All hosts have been tried after half of the time.
     const delayNs = Math.min(ATTEMPT_DELAY_MAX_NS, Math.floor((until - sys.now()) / (2 * hosts.length)));
@@ -39,7 +39,7 @@ export class Dialer {
     let failure = LATE;
     try {
       for (const [place, host] of hosts.entries()) {
-        const socket = yield* beginConnecting(sys, host, address.port, until);
+        const socket = yield* beginConnecting(sys, host, address.port, until, receiveBufferBytes);
         if (typeof socket === 'string') failure = socket;
         else open.add({ host, socket });
         const isLast = place === hosts.length - 1;
@@ -79,12 +79,19 @@ export class Dialer {
   }
 }
 
-function* beginConnecting(sys: Sys, target: string, usualPort: number, until: SimTime): Operation<TcpSocket | string> {
+function* beginConnecting(
+  sys: Sys,
+  target: string,
+  usualPort: number,
+  until: SimTime,
+  receiveBufferBytes: number,
+): Operation<TcpSocket | string> {
   const [, host = target, port = usualPort] = /^([^:]+):(\d+)$/.exec(target) ?? [];
   const found = yield* lookUp(sys, host);
   if (!found.ok) return NAME_FAILURES[found.failure];
   if (sys.now() >= until) return LATE;
   const socket = sys.tcpSocket();
+  if (receiveBufferBytes > 0) socket.configure({ receiveBufferBytes });
   const refusal = socket.connect(found.addresses[0]!, Number(port));
   if (refusal === undefined) return socket;
   discard(sys, socket);

@@ -125,8 +125,16 @@ export interface Surge extends LoadPace {
   readonly keys?: number;
 }
 
+/** Further readers of a feed by their habits, and other rates of its deletes and trims. */
+export interface Subscribers {
+  readonly kind: 'subscribe';
+  readonly readers: readonly string[];
+  readonly deletesPpm?: number;
+  readonly trimEveryNs?: number;
+}
+
 /** What a fault adds to a checked workload. */
-export type AddedLoad = Surge | (LoadPace & { readonly kind: 'maintain' });
+export type AddedLoad = Surge | Subscribers | (LoadPace & { readonly kind: 'maintain' });
 export type LoadListener = (load: AddedLoad, isInForce: () => boolean) => void;
 
 /** What a checked workload learns of the lab and tells it. */

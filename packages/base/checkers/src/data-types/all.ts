@@ -9,9 +9,10 @@ import { type ChangeType, type DataType, leavesChange } from './data-type.js';
 import { lock } from './lock.js';
 import { queue } from './queue.js';
 import { register } from './register.js';
+import { subscriptions } from './subscriptions.js';
 import { transactions } from './transactions.js';
 
-const ALL = { register, set, list, counter, accounts, queue, lock, transactions, custom };
+const ALL = { register, set, list, counter, accounts, queue, lock, transactions, subscriptions, custom };
 
 export type DataTypeName = keyof typeof ALL;
 export type ChangeName = { [Name in DataTypeName]: keyof (typeof ALL)[Name]['changes'] }[DataTypeName];

@@ -1,7 +1,7 @@
 // All that Netreel knows of one kind of data: its operations, how clients draw them, and how a history is judged.
 
 import type { Anomaly } from '../anomaly.js';
-import type { ClientHistory, ClientOperation, Invocation, Json } from '../history.js';
+import type { ClientHistory, ClientOperation, FeedTraits, Invocation, Json } from '../history.js';
 import type { Model } from '../models.js';
 
 export interface DataType<Change extends string = string, Check extends string = string> {
@@ -41,6 +41,8 @@ export interface DataType<Change extends string = string, Check extends string =
   readonly isFinal?: (operation: ClientOperation) => boolean;
   /** What a pass rests on beside its acknowledged changes, in place of the number of reads. */
   summary?(history: ClientHistory): string;
+  /** What these targets have shown in the end, if that is not the agreement of their copies. */
+  readonly finalSummary?: (targets: readonly string[], unchangedFor: string) => string;
   /** A text says why Elle has no model for so many keys of this type. */
   elle(keyCount: number): ElleModel | string;
 }
@@ -68,6 +70,7 @@ export interface CheckSettings {
   readonly model?: Model | undefined;
   readonly total?: number | undefined;
   readonly leaseNs?: number | undefined;
+  readonly feed?: FeedTraits | undefined;
 }
 
 /** What a generator can choose from. */

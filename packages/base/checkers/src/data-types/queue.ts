@@ -44,6 +44,8 @@ export const queue: DataType<'enqueue' | 'dequeue', 'at-least-once' | 'exactly-o
           + `${counted(blind.length, 'dequeue')} with an unknown outcome; the last: ${blind.at(-1)!.reason!}`
         );
       }),
+  finalSummary: (targets, time) =>
+    `after the final drain, none came${targets.length === 0 ? '' : ` on ${targets.join(', ')}`} for ${time}`,
   isFinal: endsDrain,
   elle: () => 'elle-cli has no model of a queue',
 };

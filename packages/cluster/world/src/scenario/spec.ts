@@ -69,6 +69,8 @@ export interface LoadBounds {
   /** How many hot keys the added clients keep to; absent if they use the workload's. */
   readonly keys?: readonly [least: number, most: number];
   readonly maintenance: number;
+  /** Of subscriptions: the habits and the operations that the workload has itself. */
+  readonly feed?: { readonly readers: readonly string[]; readonly deletes: boolean; readonly trimEveryNs: number };
 }
 
 export interface Workload {

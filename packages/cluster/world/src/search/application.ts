@@ -32,6 +32,7 @@ export interface Variations {
   readonly 'slow-syncs': readonly string[];
   readonly 'surges': readonly VariedWorkload[];
   readonly 'maintenance': readonly VariedWorkload[];
+  readonly 'subscribers': readonly VariedWorkload[];
 }
 
 /** Present in the budget of a scenario that judges an application, and not only Docker's tables. */

@@ -1,5 +1,5 @@
-// Variations are what a correct program must bear at any time: stalled threads, syncs that take time, more load and
-// more maintenance. A schedule has a random subset of them beside its faults (swarm testing).
+// Variations are what a correct program must bear at any time: stalled threads, syncs that take time, more load,
+// more maintenance and other readers. A schedule has a random subset of them beside its faults (swarm testing).
 
 import { MICROSECOND, MILLISECOND, RandomStream, type SimTime, writeDuration } from '@netreel/sim';
 import type { Variations, VariedWorkload } from './application.js';
@@ -12,16 +12,18 @@ type VariationName = keyof Variations;
 
 const LONGEST_STALLS = ['10ms', '50ms', '200ms'];
 const SYNC_TIMES = ['1ms', '4ms', '15ms'];
+const DELETE_SHARES = ['0%', '30%', '50%', '90%'];
+const TRIM_FACTORS = [1 / 16, 1 / 4, 1, 8];
 /** A burst is meant to last for one of these shares of the time that is left. A long one meets more stalls. */
 const BURST_SHARES = { dense: [1 / 64], usual: [1 / 32, 1 / 8, 1, 1] };
 
 /** The chance of each variation, in four. Stalls and slow syncs thin out the load, so some runs have load alone. */
 const MIXES = {
-  all: { 'stalls': 4, 'slow-syncs': 4, 'surges': 4, 'maintenance': 4 },
-  load: { 'stalls': 0, 'slow-syncs': 0, 'surges': 4, 'maintenance': 4 },
-  stalls: { 'stalls': 4, 'slow-syncs': 1, 'surges': 2, 'maintenance': 3 },
-  half: { 'stalls': 2, 'slow-syncs': 2, 'surges': 2, 'maintenance': 2 },
-  few: { 'stalls': 1, 'slow-syncs': 1, 'surges': 1, 'maintenance': 1 },
+  all: { 'stalls': 4, 'slow-syncs': 4, 'surges': 4, 'maintenance': 4, 'subscribers': 3 },
+  load: { 'stalls': 0, 'slow-syncs': 0, 'surges': 4, 'maintenance': 4, 'subscribers': 3 },
+  stalls: { 'stalls': 4, 'slow-syncs': 1, 'surges': 2, 'maintenance': 3, 'subscribers': 3 },
+  half: { 'stalls': 2, 'slow-syncs': 2, 'surges': 2, 'maintenance': 2, 'subscribers': 3 },
+  few: { 'stalls': 1, 'slow-syncs': 1, 'surges': 1, 'maintenance': 1, 'subscribers': 3 },
 } satisfies Record<string, Record<VariationName, number>>;
 
 export type Mix = keyof typeof MIXES;
@@ -54,7 +56,18 @@ export function drawVariations({ application, between: [from, to] }: Budget, see
     ...some('maintenance').map(({ name, maintenance: operations }) =>
       action('maintenance', burstAt, { maintain: name, operations, every: pauseOf(burstNs / operations) }),
     ),
+    ...some('subscribers').map((each) => action('subscribers', from, drawSubscribers(stream, each))),
   ];
+}
+
+function drawSubscribers(stream: RandomStream, { name, feed }: VariedWorkload): WrittenFault {
+  const { readers, deletes, trimEveryNs } = feed!;
+  return {
+    subscribe: name,
+    readers: Array.from({ length: between(stream, [1, 3]) }, () => pick(stream, readers)),
+    ...(deletes && { deletes: pick(stream, DELETE_SHARES) }),
+    ...(trimEveryNs > 0 && { 'trim-every': pauseOf(trimEveryNs * pick(stream, TRIM_FACTORS)) }),
+  };
 }
 
 function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number, isDense: boolean): WrittenFault {

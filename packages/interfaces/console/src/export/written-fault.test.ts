@@ -56,6 +56,7 @@ const FAULTS = [
   { disk: 'full', container: 'x' },
   { stall: 'x', by: '20ms' },
   { surge: 'x', clients: 2, operations: 9, every: '1ms', keys: 1 },
+  { 'subscribe': 'x', 'readers': ['slow'], 'deletes': '50%', 'trim-every': 'never' },
   { maintain: 'x', operations: 9, every: '1ms' },
   { 'slow-start': 'x', 'by': '3s' },
   { ring: ['b', 'a', 'd', 'c'], plane: 'data' },

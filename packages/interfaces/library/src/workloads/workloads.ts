@@ -16,7 +16,7 @@ import { MILLISECOND, MINUTE, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { FaultStep } from '@netreel/world';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import type { HistoryOperation } from '../history.js';
-import type { OperationCall, WorkloadOptions } from '../workload.js';
+import type { OperationCall, SubscriptionOptions, WorkloadOptions } from '../workload.js';
 import {
   type Clients,
   ClientsInLab,
@@ -165,15 +165,17 @@ export class Workloads {
   }
 
   /** Those that have done their work and have a read. After a failure the test has its answer, so there are none. */
-  private idle(): Workload[] {
+  private idle(reads = ['read']): Workload[] {
     const canRead = ({ plan, partCount }: Clients): boolean =>
-      partCount > 0 && plan.operations.some(({ type }) => type === 'read');
+      partCount > 0 && plan.operations.some(({ type }) => reads.includes(type));
     return this.hasFailed ? [] : this.all.filter(({ clients }) => canRead(clients));
   }
 
   private disturbedLater(): Workload[] {
     const { happenings } = this.lab.driver;
-    return this.idle().filter(({ passedAt }) => passedAt < NEVER && happenings.isDisturbedSince(passedAt));
+    return this.idle(['read', 'subscribe']).filter(
+      ({ passedAt }) => passedAt < NEVER && happenings.isDisturbedSince(passedAt),
+    );
   }
 
   private async readNow(readers: readonly Workload[]): Promise<void> {
@@ -270,7 +272,14 @@ function asWritten(options: object, functions: Functions): object {
     entries.flatMap(([key, value]): [string, unknown][] => {
       if (value === undefined) return [];
       if (key === 'operations') return [[key, asWritten(value as object, functions)]];
-      if (typeof value === 'number' && ['for', 'timeout', 'recover', 'settle', 'hold', 'lease'].includes(key)) {
+      if (key === 'subscriptions') {
+        const { trimEvery, ...rest } = value as SubscriptionOptions;
+        return [[key, asWritten({ 'trim-every': trimEvery, ...rest }, functions)]];
+      }
+      if (
+        typeof value === 'number'
+        && ['for', 'timeout', 'recover', 'settle', 'hold', 'lease', 'trim-every'].includes(key)
+      ) {
         return [[key, `${nanosecondsOf(`workload.${key}`, value)}ns`]];
       }
       const call = typeof value === 'function' ? value : (value as { call?: unknown } | null)?.call;

@@ -96,5 +96,6 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
   // The earliest ones within the anomaly's time matter most: a final read may come long after the loss.
   const surplus = Math.max(0, faults.length - FAULTS_MAX);
   const skipped = Math.min(surplus, faults.filter(({ until }) => until < first).length);
-  return { ...anomaly, faults: faults.slice(skipped, skipped + FAULTS_MAX) };
+  const others = anomaly.others?.map((each) => withFaults(each, scenario, results));
+  return { ...anomaly, faults: faults.slice(skipped, skipped + FAULTS_MAX), ...(others && { others }) };
 }

@@ -43,15 +43,12 @@ export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepR
 /** Such as `18 acknowledged writes, 13 during a fault, and 4 reads; the final reads of a, b agreed for 30s`. */
 export function describeEvidence(evidence: Evidence, history: ClientHistory, demandsAgreement: boolean): string {
   const { acknowledged, duringFaults, reads, targets, isLocal, unchangedNs } = evidence;
-  const { noun, isOpaque, hasNoRead, summary } = DATA_TYPES[history.data];
+  const { noun, isOpaque, summary, finalSummary } = DATA_TYPES[history.data];
   const changes = `${counted(acknowledged, `acknowledged ${noun}`)}, ${duringFaults} during a fault`;
   const work = summary ? `${changes}; ${summary(history)}` : `${changes}, and ${counted(reads, 'read')}`;
   if (finalAnswersOf(history).length === 0) return work;
   const seconds = Math.floor(unchangedNs / SECOND);
-  if (hasNoRead) {
-    const where = targets.length === 0 ? '' : ` on ${targets.join(', ')}`;
-    return `${work}; after the final drain, none came${where} for ${writeDuration(seconds * SECOND)}`;
-  }
+  if (finalSummary) return `${work}; ${finalSummary(targets, writeDuration(seconds * SECOND))}`;
   // Several targets may all have passed on the answer of one leader.
   const where = targets.length > 1 && !isLocal ? 'through' : 'of';
   const copies = targets.length === 0 ? 'the final reads' : `the final reads ${where} ${targets.join(', ')}`;

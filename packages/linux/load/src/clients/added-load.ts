@@ -1,8 +1,8 @@
-// Runs a workload's clients together with its maintenance, and with the clients that the fault `surge` adds.
+// Runs a workload's clients together with its maintenance, and with the clients that faults add.
 
 import { type ClientOperation, DECLINED, type Unfinished } from '@netreel/checkers';
-import type { Surge } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, RandomStream, pausedNs } from '@netreel/sim';
+import type { Subscribers, Surge } from '@netreel/process';
+import { MICROSECOND, MILLISECOND, type Operation, RandomStream, formatTime, pausedNs } from '@netreel/sim';
 import { Maintenance, drawPause } from './maintenance.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
@@ -15,6 +15,7 @@ export interface Work {
   readonly tasks: readonly Task[];
   /** Called once for each surge. The result makes one of its clients. */
   clientsOf(surge: Surge): (client: number, draws: RandomStream) => Turn;
+  readersOf?(fault: Subscribers, isInForce: () => boolean, seed: number): Task[];
 }
 
 /** An added client waits so long after an error, or a stopped server would use up the surge at once. */
@@ -28,16 +29,16 @@ export function* runWork(
   work: Work,
 ): Operation<Unfinished | undefined> {
   const endsAt = runtime.now() + plan.forNs + pausedNs(plan.pause);
-  let lastClient = plan.group ? 2 : plan.clients;
-  const maintenance = plan.maintenance && new Maintenance(plan, ++lastClient, endsAt);
+  const maintenance = plan.maintenance && new Maintenance(plan, recorder.newClient(), endsAt);
 
   const tasksOf = (surge: Surge, isInForce: () => boolean, seed: number): Task[] => {
     const newClient = work.clientsOf(surge);
     let left = surge.operations;
     recorder.hasSurged = true;
     return Array.from({ length: surge.clients }, () => {
-      const draws = new RandomStream(seed, `client/${++lastClient}`);
-      const takeTurn = newClient(lastClient, draws);
+      const client = recorder.newClient();
+      const draws = new RandomStream(seed, `client/${client}`);
+      const takeTurn = newClient(client, draws);
       return function* (own) {
         for (let restNs = 0; ;) {
           const pauseNs = Math.min(restNs + drawPause(draws, surge.everyNs), endsAt - own.now());
@@ -53,9 +54,18 @@ export function* runWork(
   const tasks: readonly Task[] = maintenance ? [...work.tasks, (own) => maintenance.run(own)] : work.tasks;
   const ended = yield* runtime.together(tasks, (load, isInForce, seed) => {
     if (load.kind === 'surge') return tasksOf(load, isInForce, seed);
+    if (load.kind === 'subscribe') {
+      if (work.readersOf === undefined) runtime.caveat('no-effect', `workload ${plan.name} has no subscriptions`);
+      return work.readersOf?.(load, isInForce, seed) ?? [];
+    }
     if (maintenance === undefined) runtime.caveat('no-effect', `workload ${plan.name} lists no maintenance`);
     maintenance?.hasten(load, isInForce, seed);
     return [];
   });
-  return ended === undefined ? undefined : { kind: 'a client was ended', detail: ended };
+  if (ended !== undefined) return { kind: 'a client was ended', detail: ended };
+  if (recorder.isFull && !plan.group) {
+    const stoppedAt = formatTime(recorder.operations.at(-1)!.end);
+    runtime.caveat('limit', `workload ${plan.name} stopped at ${stoppedAt}, when its history had 16 MB`);
+  }
+  return undefined;
 }

@@ -39,7 +39,7 @@ export interface NoAnswer {
 export const ANSWER_LENGTH_MAX = 1_048_576;
 export const TOO_LONG: NoAnswer = { reason: 'The answer is longer than 1 MB', wasSent: true };
 
-export type Completion = Pick<ClientOperation, 'outcome' | 'result' | 'reason' | 'statements'>;
+export type Completion = Pick<ClientOperation, 'outcome' | 'result' | 'reason' | 'statements' | 'position'>;
 
 const REASON_LENGTH_MAX = 160;
 const NESTING_MAX = 32;
@@ -73,7 +73,8 @@ function completionOfAnswer(reply: Answer, operation: OperationPlan, plan: Clien
   if (operation.failed.some(matches)) return { outcome: 'failed', reason: reasonOf(reply, operation) };
   const isAbsent = operation.absent.some(matches);
   if (!isAbsent && !isSuccess(reply, operation)) return { outcome: 'unknown', reason: reasonOf(reply, operation) };
-  if (!hasResult(DATA_TYPES[plan.data], operation.type)) return { outcome: 'ok' };
+  const position = operation.position && positionAt(reply.text, operation.position, plan);
+  if (!hasResult(DATA_TYPES[plan.data], operation.type)) return { outcome: 'ok', ...(position && { position }) };
   const found = isAbsent ? null : extracted(reply.text.trim(), operation.value);
   if (found === undefined) return { outcome: 'unknown', reason: shortened(`The answer is not JSON: ${reply.text}`) };
   return { outcome: 'ok', result: shaped(found, plan) };
@@ -134,6 +135,16 @@ export function extracted(text: string, value: ValuePlace | undefined): Json | u
   const expression = javascriptExpression(value.expression, value.flags);
   const valueOf = (match: Match | undefined): Json => match?.group(1) ?? match?.text ?? null;
   return value.flags.includes('g') ? expression.all(text).map(valueOf) : valueOf(expression.find(text));
+}
+
+/** Undefined also for a number that JSON may have rounded, and for a text that a shell or SQL would take for code. */
+export function positionAt(text: string, place: ValuePlace | undefined, plan: ClientsPlan): string | undefined {
+  const found = place === undefined ? text : extracted(text.trim(), place);
+  const parts = [found].flat();
+  if (!parts.every((part) => typeof part === 'string' || Number.isSafeInteger(part))) return undefined;
+  const hasLines = plan.operations.some(({ transport }) => 'line' in transport);
+  const position = parts.join('-');
+  return (hasLines ? /^[\w.:+/=,@-]{1,500}$/ : /^\P{Cc}{1,500}$/u).test(position) ? position : undefined;
 }
 
 function parsed(text: string): Json | undefined {

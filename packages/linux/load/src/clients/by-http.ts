@@ -12,7 +12,7 @@ import { type ClientsPlan, type HttpOperation, fillPlaceholders } from './plan.j
 import { type Call, isEncoded, placeholdersOf } from './runtime.js';
 
 /** 419 is Laravel's status for a session that has expired. */
-const LOGGED_OUT = [401, 403, 419];
+export const LOGGED_OUT = [401, 403, 419];
 
 export function* byHttp(
   sys: Sys,
@@ -49,14 +49,15 @@ export function* byHttp(
   return typeof reply === 'string' ? { reason: reply, wasSent: false } : reply;
 }
 
-/** Without sessions, `$$` has no meaning, and only base64 is encoded. */
+/** Without sessions, `$$` has no meaning, and only base64 and positions are encoded. */
 function plainlyFilled(
   template: RequestTemplate,
   values: Readonly<Record<string, string>>,
   plan: ClientsPlan,
 ): RequestTemplate {
-  const filled = (text: string): string => fillPlaceholders(text, (name) => values[name]!);
-  const inUrl = (name: string): string => (isEncoded(name, plan) ? encodeURIComponent(values[name]!) : values[name]!);
+  const filled = (text: string): string => fillPlaceholders(text, (name) => values[name]);
+  const inUrl = (name: string): string | undefined =>
+    values[name] && (isEncoded(name, plan) || name === 'position' ? encodeURIComponent(values[name]) : values[name]);
   return {
     ...template,
     url: fillPlaceholders(template.url, inUrl),

@@ -11,11 +11,15 @@ import type { ClientsPlan, ProtocolOperation } from './plan.js';
 import { amqp } from './protocols/amqp.js';
 import { Connection, Refusal, utf8 } from './protocols/connection.js';
 import { nats } from './protocols/nats.js';
+import { natsStreams } from './protocols/nats-streams.js';
+import { redisStreams } from './protocols/redis-streams.js';
 import { redis } from './protocols/redis.js';
 import { zookeeper } from './protocols/zookeeper.js';
 import { type Call, filledFor, placeholdersOf } from './runtime.js';
+import type { Listener } from './subscriptions/plan.js';
 
 const CLIENTS = { amqp, nats, redis, zookeeper };
+const FEED_CLIENTS = { ...CLIENTS, nats: natsStreams, redis: redisStreams };
 const USUAL_PORTS = { amqp: 5672, nats: 4222, redis: 6379, zookeeper: 2181 };
 
 /** Redis and ZooKeeper read locally anyway, and AMQP cannot. Where NATS cannot do so in time, its leader answers. */
@@ -25,10 +29,11 @@ export function* byProtocol(
   operation: ProtocolOperation,
   call: Call,
   until: SimTime,
+  listener?: Listener,
 ): Operation<Reply> {
   const { scheme, address } = operation;
   const isLocal = call.wantsLocal === true && scheme !== 'amqp' && !address.includes(',');
-  const reply = yield* converse(sys, plan, operation, { ...call, isLocal }, until);
+  const reply = yield* converse(sys, plan, operation, { ...call, isLocal }, until, listener);
   if (!isLocal || scheme !== 'nats' || !('reason' in reply) || !reply.wasSent) return reply;
   return yield* converse(sys, plan, operation, { ...call, isLocal: false }, sys.now() + plan.timeoutNs);
 }
@@ -39,28 +44,33 @@ function* converse(
   { scheme, user, password, address, path, command, options = {} }: ProtocolOperation,
   call: Call & { readonly isLocal: boolean },
   until: SimTime,
+  listener?: Listener,
 ): Operation<Reply> {
   const values = placeholdersOf(call, plan);
   const socket = yield* firstOf(sys, filledFor(call, plan, address), until, (server, by) =>
-    connectTo(sys, server, by, USUAL_PORTS[scheme]),
+    connectTo(sys, server, by, USUAL_PORTS[scheme], listener?.receiveBufferBytes),
   );
   if (typeof socket === 'string') return { reason: socket, wasSent: false };
   const filled = (part: string): string => loginPart(sys, part, plan.session?.secrets ?? []);
   const connection = new Connection(sys, socket, until);
   // A workload would drain the messages of another one from a shared queue.
-  const name = DATA_TYPES[plan.data].hasNoRead ? `${plan.name}-${values['key']!}` : values['key']!;
+  const key = plan.feed ? 'feed' : values['key']!;
+  const name = plan.feed || DATA_TYPES[plan.data].hasNoRead ? `${plan.name}-${key}` : key;
+  const client = (plan.feed && command === undefined ? FEED_CLIENTS : CLIENTS)[scheme];
   try {
-    const found = yield* CLIENTS[scheme](connection, {
+    const found = yield* client(connection, {
       type: call.type,
       name: `netreel-${name.replace(/[.:/]/g, (sign) => `=${sign.charCodeAt(0)}`)}`,
-      value: values['value']!,
+      value: values['value']! + ' '.repeat(plan.feed?.size ?? 0),
+      position: call.position ?? call.after ?? '',
+      listener,
       command: command && utf8(filledFor(call, plan, command)),
       user: filled(user),
       password: filled(password),
       path: filled(path),
       copies: Math.max(1, plan.targets.length, address.split(',').length),
       options: Object.fromEntries(
-        Object.entries(options).map(([key, text]) => [key, utf8(filledFor(call, plan, text))]),
+        Object.entries(options).map(([option, text]) => [option, utf8(filledFor(call, plan, text))]),
       ),
       timeoutNs: plan.timeoutNs,
       isAudit: call.client === 0,
@@ -91,10 +101,18 @@ export function* firstOf<Opened extends object>(
 }
 
 /** A text says why there is no connection to `server`, which is HOST:PORT or HOST. */
-export function* connectTo(sys: Sys, server: string, until: SimTime, usualPort: number): Operation<TcpSocket | string> {
+export function* connectTo(
+  sys: Sys,
+  server: string,
+  until: SimTime,
+  usualPort: number,
+  receiveBufferBytes?: number,
+): Operation<TcpSocket | string> {
   const address = /:\d+$/.test(server) ? server : `${server}:${usualPort}`;
   const place = parseAddress(`http://${address}/`);
-  return place === undefined ? `Expected HOST:PORT, not ${server}` : yield* new Dialer().connect(sys, place, until);
+  return place === undefined
+    ? `Expected HOST:PORT, not ${server}`
+    : yield* new Dialer().connect(sys, place, until, receiveBufferBytes);
 }
 
 /** The bytes of a part of a URL, or of the secret that it names. */

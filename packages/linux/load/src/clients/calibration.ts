@@ -30,7 +30,10 @@ export function* calibrate(
   generator: OperationGenerator,
 ): Operation<void> {
   if (!plan.calibrates) return;
-  const problem = yield* new Calibration(runtime, plan, recorder, generator).run();
+  recordCalibration(runtime, recorder, yield* new Calibration(runtime, plan, recorder, generator).run());
+}
+
+export function recordCalibration(runtime: ClientRuntime, recorder: Recorder, problem: Problem): void {
   recorder.calibration = {
     endedAt: runtime.trueNow(),
     exchanges: recorder.exchanges.samples(),

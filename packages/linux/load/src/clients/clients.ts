@@ -1,6 +1,6 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
-import { MICROSECOND, type Operation, RandomStream, type SimTime, formatTime, pausedNs } from '@netreel/sim';
+import { MICROSECOND, type Operation, RandomStream, type SimTime, pausedNs } from '@netreel/sim';
 import { type Turn, runWork } from './added-load.js';
 import { Audit, RETRY_NS } from './audit.js';
 import { calibrate } from './calibration.js';
@@ -23,6 +23,7 @@ import {
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
+import { FeedClients } from './subscriptions/feed-clients.js';
 
 /** In a burst all clients begin within this time, so that even fast operations overlap. */
 const BURST_NS = 200 * MICROSECOND;
@@ -34,12 +35,8 @@ export function runClients(
   seed: number,
   recorder = new Recorder(plan),
 ): Operation<ClientHistory> {
-  return runToEnd(
-    runtime,
-    plan.group ? new GroupClients(runtime, plan, recorder) : new Clients(runtime, plan, recorder, seed),
-    recorder,
-    plan,
-  );
+  const Kind = plan.group ? GroupClients : plan.feed ? FeedClients : Clients;
+  return runToEnd(runtime, new Kind(runtime, plan, recorder, seed), recorder, plan);
 }
 
 class Clients implements Workers {
@@ -205,12 +202,6 @@ class Clients implements Workers {
       plan: { name },
       recorder,
     } = this;
-    if (recorder.isFull) {
-      runtime.caveat(
-        'limit',
-        `workload ${name} stopped at ${formatTime(recorder.operations.at(-1)!.end)}, when its ` + 'history had 16 MB',
-      );
-    }
     for (const { type } of [...this.drawn, ...(this.release ? [this.release] : [])]) {
       const attempts = recorder.operations.filter((each) => each.type === type && each.phase === undefined);
       if (attempts.length > 0 && !attempts.some(({ outcome }) => outcome === 'ok')) {

@@ -20,7 +20,7 @@ export class OperationGenerator {
   private readonly withValue: ReadonlySet<OperationPlan>;
 
   constructor(private readonly plan: ClientsPlan) {
-    this.lastValue = plan.calibrates ? VALUE_OFFSET : 0;
+    this.lastValue = plan.calibrates || plan.feed ? VALUE_OFFSET : 0;
     this.withValue = new Set(plan.operations.filter((each) => usesPlaceholder(each, 'value')));
   }
 
@@ -42,6 +42,11 @@ export class OperationGenerator {
 
   newValue(): number {
     return ++this.lastValue;
+  }
+
+  /** Keeps new values above one that the server had before. */
+  avoid(old: unknown): void {
+    if (typeof old === 'number' && old > this.lastValue && old < VALUE_MAX) this.lastValue = Math.ceil(old);
   }
 
   /** Returns the keys for each operation of a surge that keeps to `count` of them. New lists are added to `all`. */
@@ -73,9 +78,7 @@ export class OperationGenerator {
   }
 
   observe({ type, key, value, result, outcome, phase }: ClientOperation): void {
-    for (const each of phase === 'first' ? [result].flat() : []) {
-      if (typeof each === 'number' && each > this.lastValue && each < VALUE_MAX) this.lastValue = Math.ceil(each);
-    }
+    for (const each of phase === 'first' ? [result].flat() : []) this.avoid(each);
     if (outcome !== 'ok') return;
     const seen = (type === 'read' ? result : value) ?? null;
     // `$old` becomes part of a shell line or a URL.

@@ -4,6 +4,7 @@ import type { DataTypeName, Group } from '@netreel/checkers';
 import type { Pauses } from '@netreel/sim';
 import type { AnswerPattern, RequestPlan, RequestTemplate, SessionPlan, ValuePlace } from '../http/plan.js';
 import type { ConnectionPlan } from '../http/transport.js';
+import { FEED_PLACEHOLDERS, type FeedPlan } from './subscriptions/plan.js';
 
 export interface HttpOperation extends RequestTemplate {
   readonly kind: 'http';
@@ -91,6 +92,8 @@ export interface OperationPlan {
   readonly weight: number;
   /** Where the result is in the answer: a path into JSON, or a regular expression. Absent for the whole answer. */
   readonly value?: ValuePlace;
+  /** Where the answer to a change of a feed has its position. */
+  readonly position?: ValuePlace;
   /** What a success must look like. Without a status here, it has HTTP 2xx or exit status 0. */
   readonly ok: readonly AnswerPattern[];
   /** The operation certainly had no effect. */
@@ -134,6 +137,7 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly isBase64: boolean;
   readonly session?: SessionPlan;
   readonly group?: Group;
+  readonly feed?: FeedPlan;
   /** Set by the library, whose clients stay for later orders: their unique name in those. */
   readonly link?: string;
 }
@@ -160,12 +164,13 @@ export const OPERATION_PLACEHOLDERS: readonly string[] = [
   'client',
   'id',
 ];
-const NAMES = OPERATION_PLACEHOLDERS.join('|');
+const NAMES = [...OPERATION_PLACEHOLDERS, ...FEED_PLACEHOLDERS].join('|');
 
-/** `text` with each placeholder, written as `$key` or `${key}`, replaced by `valueOf` its name. */
-export function fillPlaceholders(text: string, valueOf: (name: string) => string): string {
-  return text.replace(new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'), (_, braced?: string, bare?: string) =>
-    valueOf((braced ?? bare)!),
+/** `text` with each placeholder, written as `$key` or `${key}`, replaced by `valueOf` its name, if it has one. */
+export function fillPlaceholders(text: string, valueOf: (name: string) => string | undefined): string {
+  return text.replace(
+    new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'),
+    (all, braced?: string, bare?: string) => valueOf((braced ?? bare)!) ?? all,
   );
 }
 

@@ -24,6 +24,7 @@ export class Recorder {
   /** Those of the plan, and the new lists of surges. */
   readonly keys: string[];
   hasSurged = false;
+  private lastClient: number;
   private length = 0;
   private invoked = 0;
   private handedOver = 0;
@@ -33,6 +34,16 @@ export class Recorder {
     readonly exchanges = new Exchanges(plan),
   ) {
     this.keys = [...plan.keys];
+    this.lastClient = plan.group ? 2 : plan.clients;
+  }
+
+  /** The number of a client beside those of the plan. */
+  newClient(): number {
+    return ++this.lastClient;
+  }
+
+  nextId(): string {
+    return `${this.plan.name}-${++this.invoked}`;
   }
 
   get isFull(): boolean {
@@ -53,7 +64,7 @@ export class Recorder {
   ): Operation<ClientOperation> {
     const { plan, exchanges } = this;
     const start = runtime.trueNow();
-    const call = { ...invocation, client, id: `${plan.name}-${++this.invoked}`, ...(wantsLocal && { wantsLocal }) };
+    const call = { ...invocation, client, id: this.nextId(), ...(wantsLocal && { wantsLocal }) };
     const reply = yield* runtime.send(operation, call, runtime.now() + plan.timeoutNs);
     const times = { client, ...invocation, start, end: runtime.trueNow() };
     if ('outcome' in reply) return { ...times, ...reply };
@@ -78,7 +89,7 @@ export class Recorder {
 
   /** All that is recorded so far, and the latest final reads. */
   history(unfinished: Unfinished | undefined, finalReads?: LastReads): ClientHistory {
-    const { data, name, roundNs, timeoutNs, leaseNs } = this.plan;
+    const { data, name, roundNs, timeoutNs, leaseNs, feed } = this.plan;
     const operations = [...this.operations, ...(finalReads?.operations ?? [])].sort((a, b) => a.end - b.end);
     return {
       data,
@@ -87,6 +98,7 @@ export class Recorder {
       roundNs,
       timeoutNs,
       ...(leaseNs !== undefined && { leaseNs }),
+      ...(feed && { feed: feed.traits }),
       operations,
       exchanges: this.exchanges.samples(),
       ...(this.hasSurged && { hasSurged: true }),

@@ -6,6 +6,7 @@ import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
 import type { HistoryPart, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, fillPlaceholders } from './plan.js';
+import { FEED_PLACEHOLDERS, type Listener } from './subscriptions/plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */
 export interface Call extends Invocation {
@@ -13,6 +14,9 @@ export interface Call extends Invocation {
   readonly id: string;
   /** Set on a read after the work, which a member should answer from its own replica. */
   readonly wantsLocal?: true;
+  /** Of a subscription: the last position that its reader has, and the number that follows it. */
+  readonly after?: string;
+  readonly next?: string;
 }
 
 export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
@@ -20,7 +24,7 @@ export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
 
 export function placeholdersOf(call: Call, plan: ClientsPlan): Record<string, string> {
   return Object.fromEntries(
-    OPERATION_PLACEHOLDERS.map((name) => {
+    [...OPERATION_PLACEHOLDERS, ...FEED_PLACEHOLDERS.filter((name) => name in call)].map((name) => {
       const text = String((call[name as keyof Call] ?? '') as string | number);
       return [name, isEncoded(name, plan) ? toBase64(bytesOf(text)) : text];
     }),
@@ -30,7 +34,7 @@ export function placeholdersOf(call: Call, plan: ClientsPlan): Record<string, st
 /** `text` with the call's values in place of its placeholders. */
 export function filledFor(call: Call, plan: ClientsPlan, text: string): string {
   const values = placeholdersOf(call, plan);
-  return fillPlaceholders(text, (name) => values[name]!);
+  return fillPlaceholders(text, (name) => values[name]);
 }
 
 export type Task = (own: ClientRuntime) => Operation<void>;
@@ -44,8 +48,11 @@ export interface ClientRuntime {
   /** The lab's clock, for the history. */
   trueNow(): SimTime;
   sleep(ns: number): Operation<void>;
-  /** Carries out one operation, and gives up at `until`. One of several requests judges its own answers. */
-  send(operation: OperationPlan, call: Call, until: SimTime): Operation<Reply | Completion>;
+  /**
+   * Carries out one operation, and gives up at `until`. One of several requests judges its own answers. A transport that
+   * can stream passes its messages to `listener`, for as long as that wants them.
+   */
+  send(operation: OperationPlan, call: Call, until: SimTime, listener?: Listener): Operation<Reply | Completion>;
   /** Ends the sessions that `send` has kept open. */
   closeSessions?(): Operation<void>;
   /** Runs all tasks at the same time. Returns how one was ended, unless all came to their end. */

@@ -95,14 +95,16 @@ export class Session {
     template: RequestTemplate,
     fields: HttpRequest['headers'],
     until: () => SimTime,
+    receiveBufferBytes?: number,
   ): Operation<OpenAnswer | string> {
-    const { method, url, headers: given } = filledRequest(template, this.values);
-    const address = resolveAddress(this.base!, url.replace(/^ws(?=s?:)/, 'http'));
+    const { method, url, body, headers: given } = filledRequest(template, this.values);
+    const { base } = this;
+    const address = base ? resolveAddress(base, url.replace(/^ws(?=s?:)/, 'http')) : parseAddress(url);
     if (address === undefined) return 'Not an HTTP address';
-    const all = Object.entries({ Origin: originOf(this.base!), ...given, ...fields });
+    const all = Object.entries({ ...(base && { Origin: originOf(base) }), ...given, ...fields });
     const headers = Object.fromEntries(new Map(all.map((each) => [each[0].toLowerCase(), each])).values());
-    const request = { method, address, headers, body: undefined, isIdempotent: true, textLengthMax: 0 };
-    const answer = yield* this.transport.open(sys, withCookies(sys, request, this.cookies), until);
+    const request = { method, address, headers, body, isIdempotent: true, textLengthMax: 0 };
+    const answer = yield* this.transport.open(sys, withCookies(sys, request, this.cookies), until, receiveBufferBytes);
     if (typeof answer !== 'string') storeCookies(sys, answer.head.lines, address, this.cookies);
     return answer;
   }

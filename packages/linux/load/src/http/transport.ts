@@ -78,8 +78,13 @@ export class HttpTransport {
   }
 
   /** Sends a request on a connection of its own. A string says why no answer began. */
-  *open(sys: Sys, request: HttpRequest, until: () => SimTime): Operation<OpenAnswer | string> {
-    const socket = yield* this.connect(sys, request.address, until(), true);
+  *open(
+    sys: Sys,
+    request: HttpRequest,
+    until: () => SimTime,
+    receiveBufferBytes?: number,
+  ): Operation<OpenAnswer | string> {
+    const socket = yield* this.connect(sys, request.address, until(), true, receiveBufferBytes);
     if (typeof socket === 'string') return socket;
     const reader = new AnswerReader(sys, socket, until);
     const head =
@@ -89,8 +94,14 @@ export class HttpTransport {
     return inWords(head);
   }
 
-  private *connect(sys: Sys, address: HttpAddress, until: SimTime, isHeld = false): Operation<StreamSocket | string> {
-    const socket = yield* this.dialer.connect(sys, address, until);
+  private *connect(
+    sys: Sys,
+    address: HttpAddress,
+    until: SimTime,
+    isHeld = false,
+    receiveBufferBytes?: number,
+  ): Operation<StreamSocket | string> {
+    const socket = yield* this.dialer.connect(sys, address, until, receiveBufferBytes);
     if (typeof socket === 'string') return socket;
     if (isHeld) {
       socket.keepaliveTimes = KEEPALIVE_TIMES;

@@ -20,6 +20,17 @@ export const WORKLOAD_EFFECTS: Declarations<WorkloadEffect> = {
     }),
     isBearable: true,
   },
+  subscribe: {
+    words: ({ workload, readers }) =>
+      `workload ${workload} has ${readers.length > 0 ? `more readers: ${readers.join(', ')}` : 'other rates'}`,
+    written: ({ workload, readers, deletesPpm, trimEveryNs }) => ({
+      subscribe: workload,
+      ...(readers.length > 0 && { readers }),
+      ...(deletesPpm !== undefined && { deletes: `${deletesPpm / 10_000}%` }),
+      ...(trimEveryNs !== undefined && { 'trim-every': trimEveryNs === 0 ? 'never' : writeDuration(trimEveryNs) }),
+    }),
+    isBearable: true,
+  },
   maintain: {
     words: ({ workload, everyNs }) => `workload ${workload} has maintenance every ${writeDuration(everyNs)}`,
     written: ({ workload, operations, everyNs }) => ({ maintain: workload, operations, every: writeDuration(everyNs) }),

@@ -7,13 +7,17 @@ import type { Operation, SimTime } from '@netreel/sim';
 import { sendUntil } from '../../deadline.js';
 import { inWords } from '../../reasons.js';
 import { ANSWER_LENGTH_MAX, TOO_LONG, shortened } from '../answer.js';
+import type { Listener } from '../subscriptions/plan.js';
 
 export interface Order {
-  /** `add`, `read`, `leader`, `enqueue` or `dequeue`. */
+  /** `add`, `read`, `leader`, `enqueue`, `dequeue`, `publish`, `subscribe` or `trim`. */
   readonly type: string;
   /** Of the set, queue, stream or node that holds the values. */
   readonly name: string;
   readonly value: string;
+  /** Of a trim, or the one after which a subscription begins. */
+  readonly position: string;
+  readonly listener: Listener | undefined;
   /** Maintenance has its own command. */
   readonly command?: string | undefined;
   readonly user: string;
@@ -45,12 +49,23 @@ export class Connection {
   /** A message that has arrived, and whose acknowledgement may or may not remove it. */
   received: string | undefined = undefined;
   private unread = '';
+  private listener: Listener | undefined;
 
   constructor(
     private readonly sys: Sys,
     private readonly socket: TcpSocket,
-    private readonly until: SimTime,
+    private readonly limit: SimTime,
   ) {}
+
+  private get until(): SimTime {
+    return this.listener?.until ?? this.limit;
+  }
+
+  /** The server has taken a subscription, so the connection lasts as long as its reader wants. */
+  listen(listener: Listener): void {
+    this.listener = listener;
+    listener.accept();
+  }
 
   *send(text: string): Operation<void> {
     const failure = yield* sendUntil(this.sys, this.socket, bytesIn(text), this.until);

@@ -1,50 +1,25 @@
 // Values as the subjects of messages in a JetStream stream, or as the messages of a work queue.
 
 import type { Operation } from '@netreel/sim';
-import { extracted } from '../answer.js';
 import { type Connection, NOT_LEADER, type Order, Refusal } from './connection.js';
+import { NO_RESPONDERS, REPLICAS_MAX, field, logIn, mustHave, nextMessage, request, store } from './nats-session.js';
 
-const REPLICAS_MAX = 5;
 const PLACEMENTS_MAX = 40;
 const BATCH_MAX = 1_000_000;
 const [NO_CONSUMER, NO_STREAM] = [10_014, 10_059];
 const CONSUMER = 'netreel';
-const NO_RESPONDERS = 'No responders: JetStream is off, or the stream has no leader';
-
-interface Message {
-  readonly subject: string;
-  /** Empty if nobody listens to the request's subject. */
-  readonly body: string;
-  /** Such as `404 No Messages`; empty for a message with content. */
-  readonly status: string;
-  readonly replyTo: string | undefined;
-}
-
-const field = (json: string, ...path: string[]) => extracted(json, { path }) ?? undefined;
-
 export function* nats(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, user, password, copies } = order;
+  const { type, name, value } = order;
   connection.mayHaveEffect = type !== 'enqueue' && type !== 'dequeue';
-  const greeting = (yield* connection.line()).slice('INFO '.length);
-  const inbox = `_INBOX.${String(field(greeting, 'server_id'))}.${Number(field(greeting, 'client_id'))}`;
-  const login = user ? { user, pass: password } : password && { auth_token: password };
-  const options = { verbose: false, headers: true, no_responders: true, ...login };
-  yield* connection.send(`CONNECT ${JSON.stringify(options)}\r\nSUB ${inbox} 1\r\n`);
+  const session = yield* logIn(connection, order);
+  const { greeting, inbox } = session;
   if (type === 'enqueue') return yield* enqueue(connection, inbox, order);
   if (type === 'dequeue') return yield* dequeue(connection, inbox, order);
   function* ask(subject: string, body: object): Operation<string> {
     return (yield* request(connection, subject, inbox, JSON.stringify(body))).body;
   }
   if (type === 'add') {
-    let answer = yield* ask(`${name}.${value}`, {});
-    if (answer === '') {
-      // Several targets may be addresses of one server.
-      const replicas = field(greeting, 'cluster') === undefined ? 1 : Math.min(copies, REPLICAS_MAX);
-      const stream = { name, subjects: [`${name}.*`], num_replicas: replicas };
-      mustHave(yield* ask(`$JS.API.STREAM.CREATE.${name}`, stream), 'config');
-      answer = yield* ask(`${name}.${value}`, {});
-    }
-    mustHave(answer, 'seq');
+    yield* store(connection, session, order, value, '{}');
     return [];
   }
   const isRead = type === 'read';
@@ -143,29 +118,4 @@ function* createQueue(connection: Connection, inbox: string, { name, copies, tim
     mustHave(answer, 'config');
   }
   return answer;
-}
-
-function* request(connection: Connection, subject: string, inbox: string, text: string): Operation<Message> {
-  yield* connection.send(`PUB ${subject} ${inbox} ${text.length}\r\n${text}\r\n`);
-  return yield* nextMessage(connection);
-}
-
-function* nextMessage(connection: Connection): Operation<Message> {
-  for (;;) {
-    const line = yield* connection.line();
-    if (line.startsWith('-ERR')) throw new Refusal(line);
-    if (line === 'PING') yield* connection.send('PONG\r\n');
-    const [verb, subject = '', , ...rest] = line.split(/\s+/);
-    if (verb !== 'MSG' && verb !== 'HMSG') continue;
-    const whole = yield* connection.take(Number(rest.pop()));
-    const headerLength = verb === 'HMSG' ? Number(rest.pop()) : 0;
-    const status = /^NATS\/1\.0 (.*)/.exec(whole.slice(0, headerLength))?.[1] ?? '';
-    return { subject, body: whole.slice(headerLength), status, replyTo: rest[0] };
-  }
-}
-
-function mustHave(answer: string, key: string): void {
-  const error = field(answer, 'error', 'description');
-  if (typeof error === 'string') throw new Refusal(error);
-  if (!field(answer, key)) throw new Refusal(answer || NO_RESPONDERS);
 }

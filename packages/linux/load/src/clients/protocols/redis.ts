@@ -5,13 +5,11 @@ import type { Operation } from '@netreel/sim';
 import { type Connection, type Order, Refusal } from './connection.js';
 
 export function* redis(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, user, password, path, command: own } = order;
+  const { type, name, value, command: own } = order;
   const isRead = type === 'read';
-  // An application flushes its own database, which is rarely the last one. A cluster refuses
-  // SELECT, and any other server READONLY.
+  // A cluster refuses SELECT, and any other server READONLY.
   const commands = [
-    ...(password ? [['AUTH', ...(user ? [user] : []), password]] : []),
-    ['SELECT', path || '15'],
+    ...loginOf(order),
     ...(isRead ? [['READONLY'], ['SMEMBERS', name]] : own === undefined ? [['SADD', name, value]] : []),
   ];
   // Redis splits an inline command into words, with the quotes of redis-cli.
@@ -34,5 +32,11 @@ export function* redis(connection: Connection, order: Order): Operation<string[]
   return values;
 }
 
-const encode = (words: readonly string[]): string =>
+/** An application flushes its own database, which is rarely the last one. */
+export const loginOf = ({ user, password, path }: Order): string[][] => [
+  ...(password ? [['AUTH', ...(user ? [user] : []), password]] : []),
+  ['SELECT', path || '15'],
+];
+
+export const encode = (words: readonly string[]): string =>
   `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;

@@ -1,0 +1,45 @@
+// Feeds such as watches, logs and event streams, whose readers subscribe from a position on.
+
+import type { ClientOperation } from '../history.js';
+import { findWrongEvents } from '../subscriptions/check.js';
+import { isSubscribe, makesEvent } from '../subscriptions/feed-log.js';
+import { type DataType, counted, drawWithValue } from './data-type.js';
+
+const eventCountOf = (operations: readonly ClientOperation[]): number =>
+  operations.flatMap(({ subscription }) => subscription?.events ?? []).filter(([, , event]) => event !== null).length;
+
+export const subscriptions: DataType<never, 'exactly-once' | 'at-least-once'> = {
+  changes: {},
+  checks: {
+    'exactly-once': (operations, { feed }) => findWrongEvents(operations, feed!, false),
+    'at-least-once': (operations, { feed }) => findWrongEvents(operations, feed!, true),
+  },
+  noun: 'event',
+  draw: drawWithValue,
+  contentOf: () => '',
+  changesOf: (operation) => (makesEvent(operation) ? [operation] : []),
+  isFinal: ({ phase, outcome }) => phase === 'final' && outcome === 'ok',
+  summary({ operations }) {
+    const done = operations.filter(({ outcome, phase }) => outcome === 'ok' && phase !== 'calibration');
+    const subscribed = done.filter(isSubscribe);
+    const readers = counted(new Set(subscribed.map(({ client }) => client)).size, 'reader');
+    const trims = counted(done.filter(({ type }) => type === 'trim').length, 'trim');
+    return `${readers} got ${eventCountOf(subscribed)} in ${counted(subscribed.length, 'subscription')}, beside ${trims}`;
+  },
+  finalSummary: (targets) =>
+    `they reconnected${targets.length === 0 ? '' : ` to ${[...targets].sort().join(', ')}`} and had the last event`,
+  slipOf: (calm, { operations }) =>
+    eventCountOf(operations) === 0 && calm.filter((each) => makesEvent(each) && each.outcome === 'ok').length > 1
+      ? 'no reader has got any published value; "events", "position" and "value" say where a message has them'
+      : undefined,
+  doubtsOf({ operations }) {
+    const work = operations.filter(({ phase }) => phase === undefined);
+    const idle = ['delete', 'trim'].flatMap((type) => {
+      const attempts = work.filter((each) => each.type === type);
+      const isIdle = attempts.length > 0 && !operations.some((each) => each.type === type && each.outcome === 'ok');
+      return isIdle ? [`no ${type} succeeded; the last: ${attempts.at(-1)!.reason!}`] : [];
+    });
+    return work.length > 0 && eventCountOf(work) === 0 ? [...idle, 'no reader got an event during the work'] : idle;
+  },
+  elle: () => 'elle-cli has no model of subscriptions',
+};
