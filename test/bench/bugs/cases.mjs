@@ -18,7 +18,7 @@ const fileOf = (name) =>
 /** The name of a scenario begins with its server. */
 const imageOf = (name, version) => `${name.split('-')[0]}-${version}`;
 
-/** Each row has a name, the buggy and the fixed version, the symptom, and perhaps another scenario with its variables. */
+/** Each row has a name, the buggy and the fixed version, the symptom, and perhaps a scenario and variables. */
 const releases = (group, rows) =>
   rows.map(([name, buggy, fixed, symptom, scenario = name, variables = {}]) => ({
     name,

@@ -85,6 +85,8 @@ export interface Fault {
   readonly truncate?: Names;
   /** Add clients to this checked workload, whose operations follow each other closely. */
   readonly surge?: string;
+  /** Add readers to this workload with subscriptions, or change how often it deletes and trims. */
+  readonly subscribe?: string;
   /** Run the maintenance of this checked workload more often. */
   readonly maintain?: string;
   /** Break the external API in about, or all: hang, refuse, slow, lose-answer, or a status such as 503. */
@@ -124,6 +126,12 @@ export interface Fault {
   readonly clients?: number;
   /** With surge: use only so many of the workload's keys; transactions use so many new lists at a time. */
   readonly keys?: number;
+  /** With subscribe: the habits of added readers (default: resume, if no rate is given). */
+  readonly readers?: readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[] | 'stay' | 'resume' | 'oldest' | 'slow' | 'ahead';
+  /** With subscribe: the share of the changes that are deletes. */
+  readonly deletes?: Share;
+  /** With subscribe: the mean time between two trims, or never. */
+  readonly 'trim-every'?: Duration | 'never';
   /**
    * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s) or
    * outside: slow (2s); with stall, the longest (50ms).

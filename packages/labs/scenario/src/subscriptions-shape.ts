@@ -62,7 +62,7 @@ export const habitsShape = z
   .min(1)
   .max(READERS_MAX)
   .or(oneOf(HABITS).transform((one) => [one]));
-export const trimEveryShape = duration.or(z.literal('never').transform(() => 0));
+export const trimEveryShape = duration.or(z.enum(['never']).transform(() => 0));
 
 export const subscriptionsShape = z.strictObject({
   'client': word.optional().describe('An etcd://, redis:// or nats:// URL, in place of the operations'),

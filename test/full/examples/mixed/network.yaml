@@ -1,4 +1,4 @@
-# A limited, lossy link with measures of the network, a steady and a checked workload, a fault, a stand-in, and a bound that fails.
+# A limited, lossy link with measures of the network, a steady and two checked workloads, a fault, a stand-in, and a bound that fails.
 coordinator: false
 hosts: 2
 images: any
@@ -9,11 +9,12 @@ steps:
   - host1: docker run -d example/unknown
   - host1: docker run -d --name db redis:7
   - workload: { name: orders, from: db, for: 200ms, clients: 1, settle: 1s, recover: 0s, calibrate: true, add: redis-cli sadd s $value, read: redis-cli smembers s }
+  - workload: { name: feed, from: db, for: 300ms, clients: 1, settle: 0s, timeout: 100ms, subscriptions: { client: "redis://localhost", readers: slow } }
   - { host1: iperf3 -s -1, background: true }
   - workload: { name: visitors, from: host2, to: "http://host1/", rate: 3/s, for: 1s }
   - fault: { delay: 10ms, for: 500ms }
   - host2: iperf3 -c 192.168.65.11 -n 20K -l 10K
-  - host1: docker exec db redis-cli flushall
+  - host1: docker exec db redis-cli flushdb
 measure:
   queue: { link: [host2, host1], take: queue, at-most: 1 }
   rate: { link: [host2, host1], take: rate, every: 500ms }

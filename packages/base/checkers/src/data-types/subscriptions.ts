@@ -23,8 +23,9 @@ export const subscriptions: DataType<never, 'exactly-once' | 'at-least-once'> = 
     const done = operations.filter(({ outcome, phase }) => outcome === 'ok' && phase !== 'calibration');
     const subscribed = done.filter(isSubscribe);
     const readers = counted(new Set(subscribed.map(({ client }) => client)).size, 'reader');
+    const events = eventCountOf(subscribed);
     const trims = counted(done.filter(({ type }) => type === 'trim').length, 'trim');
-    return `${readers} got ${eventCountOf(subscribed)} in ${counted(subscribed.length, 'subscription')}, beside ${trims}`;
+    return `${readers} got ${events} in ${counted(subscribed.length, 'subscription')}, beside ${trims}`;
   },
   finalSummary: (targets) =>
     `they reconnected${targets.length === 0 ? '' : ` to ${[...targets].sort().join(', ')}`} and had the last event`,

@@ -1,4 +1,4 @@
-// The order of a feed's positions. Numbers are compared, and any other positions take the order in which readers got them.
+// The order of a feed's positions. Numbers are compared, and any others take the order in which readers got them.
 
 import type { ClientOperation } from '../history.js';
 
@@ -16,23 +16,24 @@ export function sortNumerically(positions: readonly string[]): string[] {
     .map(({ position }) => position);
 }
 
-/** A topological order. Where no reader tells, `positions` keep theirs; where readers disagree, most of them decide. */
+/** A topological order. Where no reader tells, `positions` keep theirs; a cycle loses its edge with fewest readers. */
 export function sortAsReceived(positions: readonly string[], operations: readonly ClientOperation[]): string[] {
   const votes = predecessorsOf(operations);
-  const sorted: string[] = [];
-  const visited = new Set<string>();
+  const sorted = new Set<string>();
   for (const first of positions) {
-    for (const path = visited.has(first) ? [] : [first]; path.length > 0;) {
-      const position = path.at(-1)!;
-      visited.add(position);
-      const earlier = [...(votes.get(position) ?? [])].find(
-        ([other, count]) => !visited.has(other) && count > (votes.get(other)?.get(position) ?? 0),
-      );
-      if (earlier === undefined) sorted.push(path.pop()!);
-      else path.push(earlier[0]);
+    for (const path = [first]; path.length > 0;) {
+      const earlier = [...(votes.get(path.at(-1)!)?.keys() ?? [])].find((other) => !sorted.has(other));
+      if (earlier === undefined) sorted.add(path.pop()!);
+      else if (!path.includes(earlier)) path.push(earlier);
+      else {
+        const cycle = path.splice(path.indexOf(earlier), Infinity, earlier);
+        const edges = cycle.map((position, at) => ({ counts: votes.get(position)!, from: cycle[at + 1] ?? earlier }));
+        const weakest = edges.reduce((a, b) => (b.counts.get(b.from)! < a.counts.get(a.from)! ? b : a));
+        weakest.counts.delete(weakest.from);
+      }
     }
   }
-  return sorted;
+  return [...sorted];
 }
 
 /** By position: how many readers first got it right after each other position. */

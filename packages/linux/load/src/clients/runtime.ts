@@ -49,8 +49,8 @@ export interface ClientRuntime {
   trueNow(): SimTime;
   sleep(ns: number): Operation<void>;
   /**
-   * Carries out one operation, and gives up at `until`. One of several requests judges its own answers. A transport that
-   * can stream passes its messages to `listener`, for as long as that wants them.
+   * Carries out one operation, and gives up at `until`. One of several requests judges its own answers. A transport
+   * that can stream passes its messages to `listener`, for as long as that wants them.
    */
   send(operation: OperationPlan, call: Call, until: SimTime, listener?: Listener): Operation<Reply | Completion>;
   /** Ends the sessions that `send` has kept open. */

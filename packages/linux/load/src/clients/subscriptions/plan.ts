@@ -37,6 +37,6 @@ export interface Listener {
   accept(): void;
   /** `id` is the position that the protocol gives the message. */
   take(message: string, id?: string): void;
-  /** Waits while the reader does not read. `onPause` is told when that begins and ends. False once the reader has left. */
+  /** Waits while the reader does not read. `onPause` is told when that begins and ends. False once it has left. */
   ready(onPause?: (isPaused: boolean) => void): Operation<boolean>;
 }

@@ -1,4 +1,4 @@
-// One subscription of a reader, from its request until it leaves, fails or expires. An answer that ends is asked for again.
+// One subscription of a reader, until it leaves, fails or expires. An answer that ends is asked for again.
 
 import type { ClientOperation, Habit, Subscription } from '@netreel/checkers';
 import { unlessGivenUp } from '@netreel/patterns';

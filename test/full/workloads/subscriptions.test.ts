@@ -1,0 +1,173 @@
+// Subscriptions by each transport, on servers with planted bugs and on sound ones.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startLab } from '@netreel/library';
+import { ROOT, netreel, temporaryFolder } from '../../support/command.js';
+import { itInRelease } from '../../support/extent.js';
+import { testImageStore } from '../../support/images/store.js';
+import { PASSES, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js';
+
+const SLOW_MS = 600_000;
+const SHORT = { for: '2s', settle: '0s', recover: '1s' };
+const CRASH = { fault: { kill: 'db', for: '300ms', restore: true } };
+const folder = temporaryFolder();
+
+async function call(words, image?) {
+  const environment = image && { NETREEL_IMAGE_STORE: await testImageStore(image) };
+  return netreel(words, { home: join(folder, 'home'), cwd: folder, environment });
+}
+
+function fileOf(scenario) {
+  writeFileSync(join(folder, 'feed.yaml'), JSON.stringify({ defaults: 4, hosts: 1, ...scenario }));
+  return 'feed.yaml';
+}
+
+function httpFeed(name, subscribe = {}) {
+  const url = `http://host1/${name}`;
+  const subscriptions = {
+    publish: `POST ${url}/publish/$value`,
+    delete: `POST ${url}/delete/$key`,
+    trim: `POST ${url}/trim/$position`,
+    subscribe: { http: `${url}/events`, value: '.value', key: '.key', expired: 410, ...subscribe },
+  };
+  return { workload: { name, from: 'router', ...SHORT, subscriptions } };
+}
+
+function onFeedServer(steps, more = {}) {
+  writeFileSync(join(folder, 'server.cjs'), readFileSync(join(__dirname, 'feed-server.cjs')));
+  const server = 'docker run -d --name web -p 80:80 -v /server.cjs:/server.cjs node:20 node /server.cjs';
+  return fileOf({ share: './server.cjs', steps: [{ host1: server }, { wait: '1s' }, ...steps], ...more });
+}
+
+it(
+  'names the bug of each HTTP feed, and shows what its reader got',
+  async () => {
+    const { stdout, stderr } = await call([
+      'run',
+      onFeedServer([
+        ...['sound', 'drops', 'repeats', 'forgets'].map((name) => httpFeed(name)),
+        httpFeed('pages', { http: 'http://host1/pages/page/$after', events: '.items', position: '.id' }),
+        httpFeed('misread', { value: '.other' }),
+      ]),
+    ]);
+    expect(stdout + stderr).toMatch(
+      /✓ exactly-once of sound: 20 acknowledged events, .* readers got .* had the last event/,
+    );
+    expect(stdout).toMatch(/✓ exactly-once of pages/);
+    expect(stdout).toMatch(/of drops: gap[^✗]*client \d+ +(publish|delete) \d+[^✗]*reader \d+ +got .*← impossible/);
+    expect(stdout).toMatch(/of repeats: event before the start/);
+    expect(stdout).toMatch(/of forgets: the scenario does not work even alone: .*no reader got it/);
+    expect(stdout).toMatch(/of misread: unreadable answer: .*Sent `GET/);
+  },
+  SLOW_MS,
+);
+
+it(
+  'a search varies the readers, and reports each kind of anomaly',
+  async () => {
+    const file = onFeedServer([httpFeed('drops-repeats'), { wait: '3s' }], {
+      explore: { kinds: [], operations: [], surges: false },
+    });
+    const { stdout, stderr } = await call([
+      'explore',
+      file,
+      '--runs',
+      '1',
+      '--parallel',
+      '1',
+      '--no-shrink',
+      '--no-record',
+    ]);
+    expect(stderr).toContain('subscribers of drops');
+    expect(stdout).toMatch(/^✗ exactly-once of drops-repeats: gap:/m);
+    expect(stdout).toMatch(/^✗ exactly-once of drops-repeats: event before the start:/m);
+  },
+  SLOW_MS,
+);
+
+it.each([verdictOfScenario, verdictOfTest])(
+  'a later crash loses the tail of a volatile stream: %p',
+  async (verdictOf) => {
+    const steps = [
+      { workload: { name: 'feed', ...SHORT, subscriptions: { client: 'redis://db' } } },
+      { wait: '8s' },
+      CRASH,
+    ];
+    expect(await verdictOf([...setUp(true), ...steps], 4)).toBe(PASSES);
+    expect(await verdictOf([...setUp(false), ...steps], 4)).toMatch(/^lost tail/);
+  },
+);
+
+it('follows a command that streams, and one that ends', async () => {
+  const feed = (name, read) => ({
+    workload: {
+      name,
+      ...SHORT,
+      clients: 1,
+      subscriptions: {
+        publish: `echo "$value $value" >> /tmp/${name}`,
+        subscribe: { run: `${read} /tmp/${name}`, position: '/^\\d+/', value: '/\\d+$/', start: 100 },
+      },
+    },
+  });
+  const verdictOf = (read) =>
+    verdictOfScenario([...setUp(false), { host1: 'docker exec box touch /tmp/a' }, feed('a', read)], 4);
+  expect(await verdictOf('tail -n +$(($next - 100))')).toBe(PASSES);
+  expect(await verdictOf('tail -f -n +$(($next - 100))')).toBe(PASSES);
+  expect(await verdictOf('tail -f -n +$(($after - 100))')).toMatch(/^event before the start/);
+});
+
+it('takes functions of a test', async () => {
+  const lab = await startLab({ defaults: 4, hosts: 1 });
+  const run = (isShown) => {
+    const log = [];
+    const subscriptions = {
+      publish: { call: ({ value }) => log.push({ id: log.length + 1, value }), position: '.' },
+      subscribe: { call: ({ after }) => log.slice(Number(after)).filter(isShown), position: '.id', value: '.value' },
+    };
+    return lab.workload({ ...SHORT, subscriptions });
+  };
+  await run(() => true);
+  await expect(run(({ id }) => id !== 12)).rejects.toThrow(/gap.* at position 12/);
+  await lab.end();
+});
+
+it(
+  'finds the missing deletion of etcd 3.4.23',
+  async () => {
+    const example = join(ROOT, 'examples/anomalies/released/etcd-watch-deletion.yaml');
+    const { stdout } = await call(['run', example, '--var', 'image=test/etcd'], 'etcd');
+    expect(stdout).toMatch(/✗ exactly-once of feed: gap at the start: .* without the deletion of[^]*trim before/);
+  },
+  SLOW_MS,
+);
+
+for (const [image, scheme, options, test] of [
+  ['nats', 'nats', '-js -sd /data', it],
+  ['redis', 'redis', '--appendonly yes --appendfsync always', itInRelease],
+]) {
+  test(
+    `a real ${image} passes with a crash and more readers`,
+    async () => {
+      const steps = [
+        { host1: `docker run -d --name db --network host -v data:/data test/${image} ${options}` },
+        {
+          workload: {
+            name: 'feed',
+            from: 'router',
+            for: '3s',
+            settle: '0s',
+            subscriptions: { client: `${scheme}://host1` },
+          },
+        },
+        { fault: { 'subscribe': 'feed', 'readers': ['slow', 'oldest'], 'trim-every': '200ms', 'for': '3s' } },
+        { wait: '1s' },
+        CRASH,
+      ];
+      const { stdout } = await call(['run', fileOf({ images: 'real', steps })], image);
+      expect(stdout).toMatch(/✓ exactly-once of feed: .* 7 readers got/);
+    },
+    SLOW_MS,
+  );
+}
