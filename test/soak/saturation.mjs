@@ -19,6 +19,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const CLIENTS = [1, 2, 8, 32];
 const AIM = 1.5;
 const [NETWORK, SERVER] = ['net', 'server'].map((name) => `saturation-${process.pid}-${name}`);
+const USAGE = `echo used $(docker exec ${SERVER} cat /sys/fs/cgroup/cpuacct/cpuacct.usage)`;
 
 const numberIn = (text, pattern) => Number(pattern.exec(text)[1]);
 
@@ -33,15 +34,17 @@ const redis = (requests, command) => ({
   },
 });
 
-const postgres = (requests, query) => ({
+const postgres = (requests, query, options = '') => ({
   images: ['postgres', 'postgres'],
   server: '',
   ready: `pg_isready -h ${SERVER}`,
   load: (clients) =>
-    `echo "${query}" | pgbench -h ${SERVER} -U postgres -n -f - -c ${clients} -t ${requests / clients} postgres`,
+    `echo "${query}" | pgbench -h ${SERVER} -U postgres -n -f - `
+    + `${options} -c ${clients} -t ${requests / clients} postgres`,
   read: (text) => ({ requests, rate: numberIn(text, /tps = (\S+)/), meanMs: numberIn(text, /average = (\S+)/) }),
 });
 
+const POOL = String.raw`[databases]\n* = host=127.0.0.1 user=postgres\n[pgbouncer]\nlisten_addr = *\nauth_type = any`;
 const NGINX = 'events {} http { access_log off; server { root /var/www/html; } }';
 
 const CASES = {
@@ -60,6 +63,12 @@ const CASES = {
   },
   'postgres-select': postgres(12_800, 'select 1'),
   'postgres-count': postgres(256, 'select count(*) from generate_series(1, 20000)'),
+  'postgres-connect': postgres(64, 'select 1', '-C'),
+  'pgbouncer-connect': {
+    ...postgres(640, 'select 1', '-C -p 6432'),
+    images: ['pgbouncer', 'postgres'],
+    server: `sh -c 'printf "${POOL}" >/tmp/ini; pgbouncer -q -u postgres /tmp/ini & docker-entrypoint.sh postgres'`,
+  },
 };
 
 const [socketPath, ...chosen] = process.argv.slice(2);
@@ -128,12 +137,16 @@ function inLab(trial) {
   const lines = [
     ...trial.images.map((name) => `docker pull test/${name}`),
     ...setUp(trial),
-    ...CLIENTS.map((clients) => load(trial, clients, `--name load-${clients}`)),
+    USAGE,
+    ...CLIENTS.flatMap((clients) => [load(trial, clients, `--name load-${clients}`), USAGE]),
   ];
   const steps = lines.map((line) => ({ host1: line }));
   writeFileSync(file, JSON.stringify({ hosts: 1, images: 'real', computing: 'measured', steps }));
-  netreel('run', file);
-  return CLIENTS.map((clients) => trial.read(netreel('at', 'last', 'end', '--', 'docker', 'logs', `load-${clients}`)));
+  const usedNs = netreel('run', file).match(/(?<=^ +used )\d+/gm);
+  return CLIENTS.map((clients, place) => {
+    const point = trial.read(netreel('at', 'last', 'end', '--', 'docker', 'logs', `load-${clients}`));
+    return { ...point, perCpuSecond: (1e9 * point.requests) / (usedNs[place + 1] - usedNs[place]) };
+  });
 }
 
 const row = (...cells) => process.stdout.write(`${cells.map((cell) => String(cell).padStart(16)).join('')}\n`);
@@ -143,7 +156,7 @@ try {
   for (const name of chosen.length > 0 ? chosen : Object.keys(CASES)) {
     new Set(CASES[name].images).forEach(loadImage);
     const [linux, lab] = [await onLinux(CASES[name]), inLab(CASES[name])];
-    row('clients', 'Linux /s', 'per CPU second', 'mean ms', 'lab /s', 'mean ms');
+    row('clients', 'Linux /s', 'per CPU second', 'mean ms', 'lab /s', 'per CPU second', 'mean ms');
     for (const [place, clients] of CLIENTS.entries()) {
       const [real, simulated] = [linux[place], lab[place]];
       row(
@@ -152,6 +165,7 @@ try {
         real.perCpuSecond.toFixed(0),
         real.meanMs.toFixed(3),
         simulated.rate.toFixed(0),
+        simulated.perCpuSecond.toFixed(0),
         simulated.meanMs.toFixed(3),
       );
     }

@@ -24,6 +24,12 @@ it('an error that nobody caught is shown with the traces of real Node.js', () =>
   expect(docker('run node:20 node -e "Promise.reject(1)"').stderr).toContain(' at process.processTicksAndRejections');
 });
 
+it('a timer that begins within a millisecond runs for its whole time', () => {
+  const code = `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 0.7);
+    const began = process.hrtime.bigint(); setTimeout(() => console.log(Number(process.hrtime.bigint() - began)), 2)`;
+  expect(docker(`run node:20 node -e "${code}"`).stdout).toBe('2000000\n');
+});
+
 it('inner objects of Node.js throw where real ones end the process', () => {
   const code = `
     const inside = (of) => of[Object.getOwnPropertySymbols(of).find((each) => /kHandle/.test(String(each)))];

@@ -143,6 +143,7 @@ export const RECIPES = {
     },
     config: { Cmd: ['sleep', 'infinity'] },
   },
+  'pgbouncer': { from: 'postgres', debian: ['pgbouncer'], without: ['postgresql-common', 'python3'] },
   'nats': {
     from: 'base',
     debian: ['nats-server'],

@@ -4,7 +4,9 @@
 #include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 static long ms(clockid_t clock) {
   struct timespec now;
@@ -23,6 +25,9 @@ static void *burn(void *unused) {
 int main(int count, char **words) {
   pthread_t threads[8];
   cpu_set_t cores;
+  // A fork and an exit have charges of their own, which a re-execution must repeat.
+  if (fork() == 0) return 0;
+  wait(NULL);
   long began = ms(CLOCK_MONOTONIC);
   for (int each = 0; each < atoi(words[1]); each++) pthread_create(&threads[each], NULL, burn, NULL);
   for (int each = 0; each < atoi(words[1]); each++) pthread_join(threads[each], NULL);

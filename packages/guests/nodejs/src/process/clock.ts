@@ -54,7 +54,12 @@ export class Clock {
     return Math.floor((this.now() - this.startedAt) / 1e6);
   }
 
-  /** The same with its fractions. */
+  /** When a wait for that time of {@link loopMs} ends if it begins now. libuv waits for whole milliseconds. */
+  wakeUpFor(loopMs: number): SimTime {
+    return this.startedAt + loopMs * 1e6 + ((this.sys.now() - this.startedAt) % 1e6);
+  }
+
+  /** {@link loopMs} with its fractions. */
   get preciseMs(): number {
     return (this.now() - this.startedAt) / 1e6;
   }

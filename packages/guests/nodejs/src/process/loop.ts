@@ -132,7 +132,7 @@ export class Loop {
 
   /** When there is something to do again, if the kernel has nothing to say before. */
   get nextAt(): SimTime {
-    let next = this.timerMs === Infinity ? NEVER : this.owner.clock.startedAt + this.timerMs * 1e6;
+    let next = this.timerMs === Infinity ? NEVER : this.owner.clock.wakeUpFor(this.timerMs);
     for (const { at } of this.alarms) if (at < next) next = at;
     return next;
   }

@@ -58,6 +58,8 @@ export class AddressSpace {
   /** The beginning and the present end of the heap of brk(2). */
   heapStart = 0;
   heapEnd = 0;
+  /** The real CPU time that freeing it took. */
+  releaseNs = 0;
   private users = 1;
 
   constructor(
@@ -101,7 +103,7 @@ export class AddressSpace {
 
   release(isDiscarded: boolean): void {
     if (--this.users > 0) return;
-    if (running.delete(this)) this.tracee.end();
+    if (running.delete(this)) this.releaseNs = this.tracee.end();
     this.ranges.clear(isDiscarded);
   }
 

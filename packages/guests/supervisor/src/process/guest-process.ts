@@ -357,6 +357,7 @@ export class GuestProcess implements contract.GuestProcess {
     this.isRunning = false;
     this.sys.onSignal = undefined;
     this.container.processes.delete(this.pid);
+    const work = this.threads[0]?.work;
     try {
       for (const thread of [...this.threads]) this.removeThread(thread);
       for (const action of this.atEnd) action();
@@ -367,6 +368,7 @@ export class GuestProcess implements contract.GuestProcess {
     } finally {
       this.release(false);
     }
+    if (this.status !== undefined && !this.isInit) work?.exited(this.space.releaseNs);
   }
 
   /** Frees what the process holds of the real machine. */

@@ -64,7 +64,7 @@ export class GuestThread implements Thread {
   private readonly readings = new Readings();
   private readonly calibration: Calibration;
   /** Undefined where computing is free. */
-  private readonly work: MeasuredWork | undefined;
+  readonly work: MeasuredWork | undefined;
   /** The thread has stopped at a call, which begins once the work before it is done. */
   private isBeforeCall = false;
   private isAwake = true;

@@ -55,6 +55,8 @@ export class Tracee {
   private hasTicks = false;
   /** The guest's CPU time since {@link beginMeasuring}; undefined while nothing is measured. */
   private workNs: number | undefined = undefined;
+  /** What the real kernel took for its latest fork, which counts with the next measurement. */
+  private forkNs = 0;
   /** The CPU clock at the present stop, if it was read there. */
   private clockNs: number | undefined = undefined;
 
@@ -96,11 +98,12 @@ export class Tracee {
     this.workNs = 0;
   }
 
-  /** Returns the CPU time of the guest's own code, without stops and the supervisor's real calls. */
+  /** Returns the CPU time of the guest's own code and forks, without stops and the supervisor's other real calls. */
   endMeasuring(): number {
-    const { workNs = 0 } = this;
+    const { workNs = 0, forkNs } = this;
     this.workNs = undefined;
-    return workNs;
+    this.forkNs = 0;
+    return workNs + forkNs;
   }
 
   /** Goes on from a stop at which nothing was changed. A signal that caused the stop is dropped. */
@@ -166,18 +169,25 @@ export class Tracee {
 
   /** A copy with the same memory. */
   fork(): Tracee {
+    const beforeNs = processCpuNs(this.pid);
     const pid = this.call(CALL.clone, COPY_FLAGS);
+    this.forkNs = processCpuNs(this.pid) - beforeNs;
     if (pid < 0) throw new TraceeLost(`the machine refused another process with errno ${-pid}`);
     this.machine.tracer.wait(pid);
     this.machine.copied();
     return new Tracee(this.machine, pid);
   }
 
-  end(): void {
+  /** Returns the CPU time that the real kernel took to free it. */
+  end(): number {
     const { tracer } = this.machine;
+    const { address, words } = tracer.usage;
+    const beforeNs = this.isReaped ? Infinity : processCpuNs(this.pid);
     if (!this.isReaped) tracer.call(CALL.kill, this.pid, SIGNAL.KILL);
-    while (!this.isReaped) this.isReaped = !isStop(tracer.wait(this.pid));
+    while (!this.isReaped) this.isReaped = !isStop(tracer.wait(this.pid, address));
+    const usedNs = (words[0]! + words[4]!) * 1e9 + (words[2]! + words[6]!) * 1e3;
     this.machine.ended(this);
+    return Math.max(0, usedNs - beforeNs);
   }
 
   private switchTo(registers: Registers): void {

@@ -45,6 +45,8 @@ export class Tracer {
   readonly data = this.native.pin(TRANSFER_BYTES);
   /** For small arguments and results. */
   readonly scratch = this.native.pin(128);
+  /** A `struct rusage`, which begins with the `timeval`s of user and system time. */
+  readonly usage = this.native.pin(144);
   private readonly spans = this.native.pin(128);
   private readonly syscall = this.native.syscall;
 
@@ -57,9 +59,9 @@ export class Tracer {
   }
 
   /** Returns the next status of this very process. Other children belong to libuv. */
-  wait(pid: number): number {
+  wait(pid: number, usageAt = 0): number {
     const { scratch } = this;
-    while (this.syscall(WAIT_CALL, pid, scratch.address, WAIT_FOR_ALL, 0, 0, 0) < 0) {
+    while (this.syscall(WAIT_CALL, pid, scratch.address, WAIT_FOR_ALL, usageAt, 0, 0) < 0) {
       if (this.native.errno() !== EINTR) return SIGNAL.KILL;
     }
     return scratch.words[0]!;

@@ -63,6 +63,13 @@ export class MeasuredWork {
     });
   }
 
+  /** Freeing a process's memory keeps a core busy, though nobody waits for it. */
+  exited(releaseNs: number): void {
+    this.meter.add(releaseNs);
+    const ns = this.meter.settle();
+    if (ns > 0) this.meter.spend(ns, () => undefined);
+  }
+
   abandon(): void {
     this.withdraw?.();
     this.withdraw = undefined;
