@@ -49,6 +49,16 @@ describe('sysctls', () => {
     expect(caveats()).toEqual([expect.stringContaining('vegas is not simulated, so TCP uses cubic')]);
   });
 
+  it('that are not simulated keep their value with a warning, and a misspelt one is unknown', () => {
+    const { type, caveats } = silentPeerLab();
+    const keys = ['net.ipv4.tcp_ecn', 'net.ipv4.conf.all.arp_ignore', 'vm.dirty_bytes'];
+    for (const key of keys) expect(type(`sysctl -qw ${key}=1; sysctl -n ${key}`)).toBe('1');
+    expect(type('sysctl -qw net.ipv4.conf.all.forwarding=0; sysctl -n net.ipv4.ip_forward')).toBe('0');
+    expect(caveats()).toEqual(keys.map((key) => expect.stringContaining(`${key} has no effect`)));
+    expect(type('sysctl net.unix')).toBe('net.unix.max_dgram_qlen = 512');
+    expect(type('sysctl net.ipv4.tcp_enc 2>&1; true')).toContain('unknown key');
+  });
+
   it('of a host are lost with its power', () => {
     const { lab, type } = silentPeerLab();
     type('sysctl -w net.ipv4.tcp_retries2=5');

@@ -7,12 +7,12 @@ import { GLOBAL_SYSCTLS, HOST_NETNS, type Tunables, formatTunable, isTunable, wi
 import { setForwarding6, setIpv6, setLinkIpv6 } from './ipv6.js';
 import { setForwarding } from './netns.js';
 
-const IP_FORWARD = 'net.ipv4.ip_forward';
+const IP_FORWARD = ['net.ipv4.ip_forward', 'net.ipv4.conf.all.forwarding'];
 const IPV6_CONF = /^net\.ipv6\.conf\.([^.]+)\.(disable_ipv6|forwarding)$/;
 
 /** Whether the kernel acts on the sysctl `key`. */
 export function isEffectiveSysctl(key: string): boolean {
-  return isTunable(key) || key === IP_FORWARD || IPV6_CONF.test(key);
+  return isTunable(key) || IP_FORWARD.includes(key) || IPV6_CONF.test(key);
 }
 
 /** A refusal in strerror(3)'s words. `key` as sysctl(8) writes it. */
@@ -24,7 +24,7 @@ export function setSysctl(kernel: Kernel, netns: string, key: string, value: str
   const number = /^\s*(\d+)\s*$/.exec(value)?.[1];
   if (number === undefined) return { refused: 'Invalid argument' };
   const on = Number(number) !== 0;
-  if (key === IP_FORWARD) return setForwarding(kernel, netns, on);
+  if (IP_FORWARD.includes(key)) return setForwarding(kernel, netns, on);
   const [, name = '', what] = IPV6_CONF.exec(key) ?? [];
   if (what === undefined) return { refused: 'No such file or directory' };
   if (what === 'forwarding') return setForwarding6(kernel, netns, on);

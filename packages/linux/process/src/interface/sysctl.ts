@@ -8,7 +8,7 @@ import { addresses6Of, scopeOf } from './addresses6.js';
 import { linkNumber } from './state.js';
 
 const ROOT = '/proc/sys/net/';
-const IP_FORWARD = 'ipv4/ip_forward';
+const IP_FORWARD = ['ipv4/ip_forward', 'ipv4/conf/all/forwarding'];
 const CONF = 'ipv6/conf/';
 
 /** The value of a setting, without a newline; undefined if it does not exist. */
@@ -18,7 +18,7 @@ export function readSysctl(net: NetView, path: string): string | undefined {
   const namespace = net.namespace();
   const dotted = `net.${key.replaceAll('/', '.')}`;
   if (isTunable(dotted)) return formatTunable(namespace.tunables, dotted);
-  if (key === IP_FORWARD) return namespace.forwarding ? '1' : '0';
+  if (IP_FORWARD.includes(key)) return namespace.forwarding ? '1' : '0';
   const kept = isEffectiveSysctl(dotted) ? undefined : parseLinkSysctl(dotted);
   if (kept !== undefined) {
     const own = net.links().find((each) => each.name === kept.link);

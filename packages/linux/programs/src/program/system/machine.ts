@@ -77,7 +77,11 @@ export function* sysctl(sys: Sys, argv: readonly string[]): Operation<number> {
   const listed = file === undefined ? '' : sys.files.read(absolutePath(sys.cwd, file));
   if (listed === undefined) throw new ProgramFailure(`can't open '${file!}': No such file or directory`, 1);
   const settings = listed.match(/^[ \t]*\w[^=\n]*=.*/gm)?.map((line) => line.replace(/\s*=\s*/, '=').trim()) ?? [];
-  const keys = flags.has('a') ? keysBelow(sys, '/proc/sys') : [...settings, ...parsed.rest];
+  const asked = parsed.rest.flatMap((word) => {
+    const below = keysBelow(sys, `/proc/sys/${word.replaceAll('.', '/')}`);
+    return below.length > 0 ? below : [word];
+  });
+  const keys = flags.has('a') ? keysBelow(sys, '/proc/sys') : [...settings, ...asked];
   for (const word of keys) {
     const [key, value] = word.split('=');
     const path = `/proc/sys/${key!.trim().replaceAll('.', '/')}`;
