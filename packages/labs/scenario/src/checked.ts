@@ -2,6 +2,7 @@
 
 import { ZodArray, ZodObject, ZodRecord, ZodUnion, type z } from 'zod';
 import { EXIT, UserError } from '@netreel/errors';
+import { adviceOnOtherWord } from './other-words.js';
 import type { ScenarioSource } from './position.js';
 import { didYouMean } from './similar.js';
 
@@ -26,8 +27,9 @@ export function problemsOf(issues: readonly z.core.$ZodIssue[], shape: z.ZodType
   return issues.flatMap((issue): readonly Problem[] => {
     const at = [...under, ...issue.path];
     if (issue.code === 'unrecognized_keys') {
+      const known = keysAt(shape, at);
       return issue.keys.map((key) => ({ at: [...at, key],
-        problem: `unrecognized key: "${key}"${didYouMean(key, keysAt(shape, at))}` }));
+        problem: `unrecognized key: "${key}"${adviceOnOtherWord(key, known) ?? didYouMean(key, known)}` }));
     }
     if (issue.code === 'invalid_union' && isOwn(issue.message) && valueAt(value, at) !== undefined) {
       const inner = nearest(issue.errors);
