@@ -101,6 +101,10 @@ export interface UnderlaySpec {
   }[];
   readonly links?: readonly LinkSpec[];
   readonly switches?: SwitchesSpec;
+  /** A pair or a link names the router. Its programs' traffic then passes links as a host's does. */
+  readonly isRouterLinked?: true;
+  /** Where the links are less than what their scenario describes. The router reports these when it boots. */
+  readonly caveats?: readonly string[];
   readonly sites?: readonly SiteSpec[];
 }
 

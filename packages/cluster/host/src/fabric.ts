@@ -53,6 +53,7 @@ export class Fabric {
   /** The router's node. */
   readonly router: number;
   readonly paths: LinkPaths;
+  readonly underlay: LabSpec['underlay'];
   private readonly segments = new Map<Ipv4, Segment>();
   private readonly byMac = new Map<Mac, SwitchPort>();
   /** Ports asked for lately, by the last byte of their MAC: 48-bit keys hash slowly. */
@@ -69,6 +70,7 @@ export class Fabric {
 
   private constructor(lab: LabSpec) {
     const { nodes, underlay } = lab;
+    this.underlay = underlay;
     this.paths = new LinkPaths(lab);
     this.ports = nodes.map(({ kind, address, mac, prefix, interfaces = [] }, node) => [
       this.plug(

@@ -64,5 +64,5 @@ export { processPort } from './process-port.js';
 export { type Metered, attachMeters } from './meter/attach.js';
 export type { WaySink } from './meter/meter.js';
 export type { TcpPlace, TcpQuantity, TcpSink, TrafficPlace, TrafficQuantity, TrafficSink } from './meter/meter.js';
-export { LinkPaths, describeLink } from './links/paths.js';
+export { LinkPaths, adviceToLinkRouter, describeLink } from './links/paths.js';
 export { meanOf } from './links/rate.js';

@@ -6,7 +6,8 @@ import { type KernelEvent, Kernel, type KernelTables, type ListeningSocket, empt
 import { type GuestRuntime, MemoryTree, type ProcessTable, Processes, type Program,
   guestFor } from '@netreel/process';
 import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
-import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert, reportCaveat } from '@netreel/sim';
+import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert, isMeshLink,
+  reportCaveat } from '@netreel/sim';
 import { type Frame, type FramePool, type Ipv4, formatIpv4 } from '@netreel/wire';
 import { catalogue } from './catalogue.js';
 import { HOST_NETNS } from './drivers/bridge.js';
@@ -18,7 +19,7 @@ import { type FaultRules, evolveFaults } from './fault/tables.js';
 import { addressOfHost } from './host-names.js';
 import { kernelPort } from './kernel-port.js';
 import { Links } from './links/links.js';
-import { pathToRouter } from './links/own-frames.js';
+import { wayToRouter } from './links/own-frames.js';
 import { Nics } from './nics.js';
 import { Obstacles } from './obstacles.js';
 import { OutsideConnections } from './outside/connections.js';
@@ -102,6 +103,9 @@ export class RouterNode implements Behaviour {
     this.nics.boot({ ipv6: false });
     made(kernel.setForwarding(HOST_NETNS, true));
     this.gateways.boot();
+    for (const detail of machine.lab.underlay.caveats ?? []) {
+      reportCaveat({ kind: 'approximation', subject: 'underlay', detail });
+    }
     const obstacles = new Obstacles(machine, kernel.tables);
     kernel.eventWatchers.add((event) => {
       if (obstacles.note(event)) this.uplink.shortcuts.reportObstacles(obstacles.arePresent);
@@ -179,11 +183,16 @@ export class RouterNode implements Behaviour {
     const frame = crossedFrame(body, this.pool);
     if ((body as { transit?: boolean }).transit === true) return this.passOn(frame, source);
     const { machine } = this;
-    const path = pathToRouter(this.fabric, source, frame);
+    const path = wayToRouter(machine, this.links.routes.paths, source, frame)?.path ?? [];
     if (path.length === 0) return this.receive(frame, source);
     const arrival = { fire: (passed: Frame) => this.receive(passed, source) };
-    this.links.carry(frame, [{ origin: source, target: machine.index, path,
-      deliver: (passed, delayNs) => machine.defer(Math.max(0, delayNs), arrival, passed) }]);
+    const spentNs = path.some(isMeshLink) ? machine.underlay.toRouterNs : 0;
+    const deliver = (passed: Frame, delayNs: number): void => {
+      const restNs = Math.max(0, delayNs - spentNs);
+      this.uplink.meter?.arrives(source, machine.index, passed, machine.now() + restNs);
+      machine.defer(restNs, arrival, passed);
+    };
+    this.links.carry(frame, [{ origin: source, target: machine.index, path, deliver }]);
   }
 
   private receive(frame: Frame, source: number): void {

@@ -12,7 +12,8 @@ import { type Fate, unharmed } from './fault/fate.js';
 import type { Faults, NicNames } from './fault/faults.js';
 import { Traffic } from './fault/traffic.js';
 import type { Delivery, Links } from './links/links.js';
-import { wayFromRouter } from './links/own-frames.js';
+import { wayFromRouter, wayToRouter } from './links/own-frames.js';
+import { skipsLinks } from './links/router-roles.js';
 import type { NodeMeter } from './meter/meter.js';
 import type { UnderlayMessage } from './records.js';
 import { Shortcuts } from './shortcuts.js';
@@ -27,6 +28,8 @@ interface Leg {
   readonly next: number;
   readonly delayNs: number;
   readonly nics: NicNames;
+  /** The frame is only between a host and its gateway, or has links ahead at whose end it is counted. */
+  readonly isUnmetered?: boolean;
 }
 
 function crossing(frame: Frame, transit = false): FrameCrossed {
@@ -126,7 +129,11 @@ export class Uplink {
     const isTransit = routed !== undefined ? routed.node === machine.index || !this.shortcuts.isRouterPlain
       : port.node === router ? natSiteAt(machine.lab, this.faults.rules, address) !== undefined
         : meetsGroup(port, frame) || this.isLinked(machine.index, port.node);
-    if (!isTransit) return this.pass(receiver.node, crossing(frame), waitNs, leg);
+    if (!isTransit) {
+      const way = receiver.node === router ? wayToRouter(machine, fabric.paths, machine.index, frame) : undefined;
+      return this.pass(receiver.node, crossing(frame), waitNs,
+        way === undefined ? leg : { ...leg, delayNs: way.delayNs, isUnmetered: way.path.length > 0 });
+    }
     const first = { origin: leg.origin, next: router, delayNs: machine.underlay.toRouterNs, nics: leg.nics };
     const hasPeer = receiver.node !== router && receiver.node !== machine.index;
     if (!hasPeer) this.send(router, crossing(frame, true), waitNs, first);
@@ -137,11 +144,16 @@ export class Uplink {
     const { transit } = frame;
     // The kernel turns an echo request into its reply, which thus stays in transit.
     const isOwn = transit === undefined || transit.origin === port.node;
-    const way = isOwn ? wayFromRouter(this.machine, this.faults.rules, frame, port) : undefined;
+    const { routes } = this.links!;
+    const way = isOwn ? wayFromRouter(this.machine, routes.paths, this.faults.rules, frame, port) : undefined;
+    if (transit === undefined && skipsLinks(this.fabric, frame, port.node)) {
+      this.meter?.skippedLinks(this.machine.now());
+      routes.reportSkippedFaults(port.node);
+    }
     frame.transit = undefined;
     const usual = transit === undefined ? this.direct(frame, port) : this.secondLeg(transit.origin, port);
-    const leg = way === undefined ? usual : { ...usual, delayNs: way.delayNs };
-    const path = isOwn ? way?.path ?? [] : this.links!.routes.paths.between(transit.origin, port.node, frame);
+    const leg = way === undefined ? usual : { ...usual, delayNs: way.delayNs, isUnmetered: false };
+    const path = isOwn ? way?.path ?? [] : routes.paths.between(transit.origin, port.node, frame);
     const hasMetFaults = transit?.hasMetFaults ?? false;
     if (path.length > 0) this.links!.carry(frame, [this.delivery(path, leg, waitNs, hasMetFaults)]);
     else this.leaveRouter(frame, leg, waitNs, hasMetFaults);
@@ -150,8 +162,9 @@ export class Uplink {
   private delivery(path: readonly LinkSpec[], leg: Leg, waitNs: number, hasMetFaults: boolean): Delivery {
     // Jitter must not make a leg shorter than the lookahead.
     const leastNs = this.machine.underlay.toRouterNs;
-    // The links of switches have their own latencies, and the way to the router has spent a part of them.
-    const baseNs = path.some(isMeshLink) ? -leastNs : leg.delayNs;
+    // The links of switches have their own latencies, and a host's way to the router has spent a part of them.
+    const first = path.find(isMeshLink);
+    const baseNs = first === undefined ? leg.delayNs : first.from.name === this.machine.name ? 0 : -leastNs;
     const { origin, next, nics } = leg;
     return { origin, target: next, path, deliver: (frame, addedNs) =>
       this.leaveRouter(frame, { origin, next, delayNs: Math.max(leastNs, baseNs + addedNs), nics }, waitNs,
@@ -172,7 +185,10 @@ export class Uplink {
   private direct(frame: Frame, { node, name }: SwitchPort): Leg {
     const { index, underlay } = this.machine;
     const sender = index === this.fabric.router ? '' : this.fabric.sourceOf(frame)?.name ?? 'eth0';
-    return { origin: index, next: node, delayNs: underlay.delayNs(index, node),
+    // A gateway is next to its hosts, wherever the router is linked.
+    const isLocal = index === this.fabric.router || node === this.fabric.router;
+    const delayNs = isLocal ? this.fabric.underlay.latencyNs : underlay.delayNs(index, node);
+    return { origin: index, next: node, delayNs, isUnmetered: isLocal,
       nics: [sender, node === this.fabric.router ? '' : name] };
   }
 
@@ -207,7 +223,7 @@ export class Uplink {
     const { machine } = this;
     const sent = leg === undefined ? machine.send(target, body, waitNs)
       : machine.send(leg.next, body, waitNs + leg.delayNs - machine.underlay.delayNs(machine.index, leg.next));
-    if (this.meter === undefined || body.type !== 'FrameCrossed') return;
+    if (this.meter === undefined || body.type !== 'FrameCrossed' || leg?.isUnmetered) return;
     const { frame, transit } = body as FrameCrossed;
     if (!transit) this.meter.arrives(leg?.origin ?? machine.index, target, frame as Frame, sent.arrivesAt);
   }

@@ -1,10 +1,11 @@
 // Faults that name a switch. They strike on its links, and traffic is routed around a link that they cut.
 
-import { type LinkSpec, type Machine, isMeshLink, isSwitch, namesAt } from '@netreel/sim';
+import { type LinkSpec, type Machine, isMeshLink, isSwitch, namesAt, reportCaveat } from '@netreel/sim';
+import { Fabric } from '../fabric.js';
 import { isOnPath } from '../fault/match.js';
 import type { FaultRule } from '../fault/rule.js';
 import type { FaultRules } from '../fault/tables.js';
-import { LinkPaths } from './paths.js';
+import { LinkPaths, adviceToLinkRouter } from './paths.js';
 
 const PPM = 1_000_000;
 
@@ -40,6 +41,8 @@ export class Routes {
   /** Made when a frame needs them, since many rules can come at once. */
   private known: LinkPaths | undefined = undefined;
   private isFrozen = false;
+  /** The nodes that `reportSkippedFaults` has judged under the present rules. */
+  private readonly judged = new Set<number>();
 
   constructor(
     private readonly machine: Machine,
@@ -51,11 +54,34 @@ export class Routes {
     return (this.known ??= new LinkPaths(lab, cutLinks(lab.underlay.links ?? [], this.learnt)));
   }
 
+  /** A client on the router has reached `target` past the switches. Warns if other hosts would meet a fault there. */
+  reportSkippedFaults(target: number): void {
+    if (this.rules.size === 0 || this.judged.has(target)) return;
+    this.judged.add(target);
+    const { lab } = this.machine;
+    const { paths } = Fabric.of(lab);
+    const links = new Set(
+      lab.nodes.flatMap((_, node) => [...paths.between(node, target), ...paths.between(target, node)]),
+    );
+    const rules = [...this.rules.values()];
+    const isStruck = [...links]
+      .filter(isMeshLink)
+      .some((link) =>
+        namesAt(link.from).some((sender) =>
+          namesAt(link.to).some((receiver) => rules.some((rule) => isOnLink(rule, link, sender, receiver))),
+        ),
+      );
+    if (!isStruck) return;
+    const detail = `traffic of router bypassed a fault on a link of a switch; ${adviceToLinkRouter(lab)}`;
+    reportCaveat({ kind: 'no-effect', subject: lab.nodes[target]!.name, detail });
+  }
+
   /** Fault rules came or went. */
   update(): void {
     const { machine } = this;
     const { switches } = machine.lab.underlay;
     if (switches === undefined) return;
+    this.judged.clear();
     const rules = [...this.rules.values()];
     if (this.isFrozen) return this.learn(rules);
     const fire = (): void => {

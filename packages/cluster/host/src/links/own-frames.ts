@@ -1,40 +1,59 @@
 // The router stands for every gateway, every NAT and the outside. The address in a frame says which of them takes
 // part, and so how far the frame travels.
 
-import type { LinkSpec, Machine } from '@netreel/sim';
-import { ETHERNET, type Frame, IPV4, read32 } from '@netreel/wire';
+import { type LinkSpec, type Machine, isMeshLink } from '@netreel/sim';
+import type { Frame } from '@netreel/wire';
 import { Fabric, type SwitchPort, carriesIpv4, routedAddressOf } from '../fabric.js';
 import type { FaultRules } from '../fault/tables.js';
 import { natSiteAt } from '../sites/current.js';
+import type { LinkPaths } from './paths.js';
+import { concernsGateway, sourceAddressOf } from './router-roles.js';
 
 interface Way {
   readonly path: readonly LinkSpec[];
   readonly delayNs: number;
 }
 
-/** The links that a host's frame for the router itself passes. */
-export function pathToRouter(fabric: Fabric, origin: number, frame: Frame): readonly LinkSpec[] {
-  const path = fabric.paths.between(origin, fabric.router);
-  if (path.length === 0) return path;
+/**
+ * The way of a host's frame for the router itself, with the delay before its first link; undefined if it ends at the
+ * sender's own gateway.
+ */
+export function wayToRouter(
+  { lab, underlay }: Machine,
+  paths: LinkPaths,
+  origin: number,
+  frame: Frame,
+): Way | undefined {
+  if (lab.underlay.links === undefined) return undefined;
+  const fabric = Fabric.of(lab);
   const address = routedAddressOf(frame);
   const gateway = fabric.targetOf(frame);
-  return address === 0 || gateway === undefined || address === gateway.address ? [] : path;
+  if (address === 0 || gateway === undefined) return undefined;
+  if (address === gateway.address && isGateways(fabric, frame, 'target')) return undefined;
+  const path = paths.between(origin, fabric.router, frame);
+  return { path, delayNs: path.some(isMeshLink) ? underlay.toRouterNs : underlay.delayNs(origin, fabric.router) };
 }
+
+/** Of a frame with the gateway's address, which the programs of a linked router use too. */
+const isGateways = ({ underlay }: Fabric, frame: Frame, routerIs: 'source' | 'target'): boolean =>
+  !underlay.isRouterLinked || concernsGateway(frame, routerIs);
 
 /** The way of a frame that the router itself sends; undefined if it comes from the receiver's own gateway. */
 export function wayFromRouter(
   machine: Machine,
+  paths: LinkPaths,
   faults: FaultRules,
   frame: Frame,
   { node, segment }: SwitchPort,
 ): Way | undefined {
   if (!carriesIpv4(frame)) return undefined;
   const fabric = Fabric.of(machine.lab);
-  const source = read32(frame.buffer, frame.start + ETHERNET.LENGTH + IPV4.SOURCE);
+  const source = sourceAddressOf(frame);
   const site = natSiteAt(machine.lab, faults, source)?.name;
   if (site !== undefined) return site === segment.site?.name ? undefined : wayFromNat(machine, site, node);
-  if (frame.transit !== undefined || source === fabric.sourceOf(frame)?.address) return undefined;
-  return { path: fabric.paths.between(fabric.router, node), delayNs: machine.underlay.delayNs(fabric.router, node) };
+  if (frame.transit !== undefined) return undefined;
+  if (source === fabric.sourceOf(frame)?.address && isGateways(fabric, frame, 'source')) return undefined;
+  return { path: paths.between(fabric.router, node, frame), delayNs: machine.underlay.delayNs(fabric.router, node) };
 }
 
 /**

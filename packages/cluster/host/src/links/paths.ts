@@ -1,7 +1,7 @@
 // Which links lie between two nodes.
 
 import { flowHash } from '@netreel/kernel';
-import { type LabSpec, type LinkSpec, Mesh, isMeshLink } from '@netreel/sim';
+import { type LabSpec, type LinkSpec, Mesh, isClusterHost, isMeshLink } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 
 const NONE: readonly LinkSpec[] = [];
@@ -51,6 +51,11 @@ export class LinkPaths {
     });
   }
 
+  /** Whether a node is behind switches. The coordinator and the host of outside services never are. */
+  isSwitched(node: number): boolean {
+    return this.meshes.length > 0 && isClusterHost(this.lab.nodes[node]!);
+  }
+
   /** The links with two ends that cover a pair of hosts, and give way to a later one. */
   overridden(sender: string, receiver: string): LinkSpec[] {
     return this.covering(sender, receiver)
@@ -82,4 +87,9 @@ export class LinkPaths {
 export function describeLink({ from, to }: LinkSpec): string {
   if (from && to) return `the link from ${from.name} to ${to.name}`;
   return from ? `the uplink of ${from.name}` : `the downlink of ${to!.name}`;
+}
+
+export function adviceToLinkRouter({ underlay: { switches } }: LabSpec): string {
+  const entry = switches ? `between: [router, ${switches.names[0]!}]` : 'from: router, latency: 1us';
+  return `send from a host, or give router a link such as { ${entry} }`;
 }

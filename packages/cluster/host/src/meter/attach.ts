@@ -75,6 +75,9 @@ function allOf(meters: readonly Partial<NodeMeter>[]): NodeMeter {
     routed(origin, target, frame, path) {
       for (const each of meters) each.routed?.(origin, target, frame, path);
     },
+    skippedLinks(at) {
+      for (const each of meters) each.skippedLinks?.(at);
+    },
     faulted(origin, target, frame) {
       for (const each of meters) each.faulted?.(origin, target, frame);
     },

@@ -87,7 +87,7 @@ export class LinkMeter extends QueueMeter implements Partial<NodeMeter> {
     const host = fabric.hostAt(address);
     if (host !== undefined) return this.isReceiver[host.node]!;
     const site = natSiteAt(machine.lab, this.faults, address);
-    if (site === undefined) return false;
+    if (site === undefined) return this.isReceiver[fabric.router]!;
     const behind = fabric.ports
       .flat()
       .filter(({ node, segment }) => node !== fabric.router && segment.site?.name === site.name);

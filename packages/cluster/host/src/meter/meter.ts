@@ -62,6 +62,8 @@ export interface WaySink {
   routed(origin: number, target: number, path: readonly LinkSpec[]): void;
   arrived(origin: number, target: number, packets: number, sizeBytes: number): void;
   dropped(origin: number, target: number, packets: number): void;
+  /** A client on the router sends a frame past the links of its receiver. */
+  skippedLinks(at: SimTime): void;
   /** A frame of ARP arrives at `at`: a question to all, or any other. */
   resolving(origin: number, target: number, at: SimTime, isQuestion: boolean): void;
 }
@@ -82,5 +84,7 @@ export interface NodeMeter extends KernelMeter {
   queued(origin: number, target: number, change: 1 | -1): void;
   /** What one link does with a frame, whoever has sent it. */
   onLink(link: LinkSpec, event: LinkEvent, frame: Frame, afterNs: number): void;
+  /** A client on the router sends a frame past the links of its receiver. */
+  skippedLinks(at: SimTime): void;
   powerLost(): void;
 }

@@ -15,6 +15,7 @@ export const wayMeter = (sink: WaySink): Partial<NodeMeter> => ({
     if (isArp(frame)) sink.resolving(origin, target, at, isForAll(frame));
     else if (!isForAll(frame)) sink.arrived(origin, target, frame.segments, frame.segments * frame.wireLength);
   },
+  skippedLinks: (at) => sink.skippedLinks(at),
   faulted(origin, target, frame) {
     if (counts(frame)) sink.dropped(origin, target, frame.segments);
   },

@@ -55,7 +55,7 @@ function namedPeers({ underlay }: LabSpec, hosts: readonly string[]): Map<string
     const others = hosts.filter((host) => !(from ?? to)!.hosts.includes(host));
     for (const a of from?.hosts ?? others) for (const b of to?.hosts ?? others) peers.get(a)?.add(b);
   }
-  for (const [host, own] of peers) own.delete(host);
+  for (const [host, own] of peers) for (const name of [host, 'router']) own.delete(name);
   return peers;
 }
 

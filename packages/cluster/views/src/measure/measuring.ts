@@ -20,6 +20,7 @@ import { isMetered, meterKindOf } from './meters.js';
 import { NetworkTap } from './network.js';
 import { PullLog } from './pulls.js';
 import { Requests } from './requests.js';
+import { skippedLinkCaveats } from './skipped-links.js';
 import { rounded } from './units.js';
 import { arpCaveats, unmeantWays } from './unmeant-ways.js';
 
@@ -65,6 +66,8 @@ export class Measuring {
     this.watched = measures.map((measure) => watchMeasure(measure, this.tap, this.network));
     this.pulls = measures.length > 0 ? new PullLog(this.tap) : undefined;
     this.latencyChecks = availability.filter(({ mostNs }) => Object.keys(mostNs).length > 0);
+    const maySkipLinks = lab.underlay.links !== undefined && !lab.underlay.isRouterLinked;
+    if (maySkipLinks && measures.length === 0 && this.latencyChecks.length > 0) this.network.logWays(lab);
     if (this.lacksFreeWork && lab.computing === undefined)
       this.tap.on('ProgramMarked', () => (this.hasFreeGuests = true));
   }
@@ -101,7 +104,7 @@ export class Measuring {
     const unchecked = ended.filter(({ name }) => !this.scenario.availability?.some(({ of }) => of === name));
     const unanswered = unchecked.flatMap(({ name, requests }) => requests.caveats(name));
     const { wayLog } = this.network;
-    const ways = wayLog?.ways() ?? [];
+    const ways = wayLog && taken.length > 0 ? wayLog.ways() : [];
     const figures = {
       ...(measures.length > 0 && { measures }),
       ...(workloads.length > 0 && { workloads }),
@@ -110,7 +113,13 @@ export class Measuring {
     const timed = taken.map(({ name, periods = [] }) => ({ name: `measure ${name}`, periods }));
     const ofPulls = this.pulls?.caveats(timed) ?? [];
     const ofWays = wayLog ? [...unmeantWays(this.scenario.lab, ways), ...arpCaveats(wayLog.resolutions, timed)] : [];
-    return { figures, caveats: [...unanswered, ...ofPulls, ...ofWays, ...this.freeWorkCaveatsOf(taken, run)] };
+    const ofRouter = wayLog
+      ? skippedLinkCaveats(this.scenario.lab, wayLog.skips, results, timed, this.latencyChecks)
+      : [];
+    return {
+      figures,
+      caveats: [...unanswered, ...ofPulls, ...ofWays, ...ofRouter, ...this.freeWorkCaveatsOf(taken, run)],
+    };
   }
 
   private freeWorkCaveatsOf(taken: readonly Taken[], { requestsOf, results }: EndedRun): readonly CaveatGroup[] {

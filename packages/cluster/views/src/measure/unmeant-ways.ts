@@ -61,8 +61,9 @@ function liftedKeys(overridden: LinkSpec, taken: LinkSpec): string[] {
 function bypassTest({ nodes, underlay }: LabSpec): (one: string, other: string) => boolean {
   const peers = new Map(nodes.map(({ name }) => [name, new Set<string>()]));
   const join = (one: string, other: string): void => {
-    peers.get(one)!.add(other);
-    peers.get(other)!.add(one);
+    // Hosts that are both far from the router's clients may well be next to each other.
+    if (other !== 'router') peers.get(one)!.add(other);
+    if (one !== 'router') peers.get(other)!.add(one);
   };
   for (const { between } of underlay.pairs) join(...between);
   for (const { from, to } of underlay.links ?? []) {
@@ -73,7 +74,7 @@ function bypassTest({ nodes, underlay }: LabSpec): (one: string, other: string) 
     if (components.has(name)) continue;
     const component = new Set([name]);
     for (const member of component) for (const peer of peers.get(member)!) component.add(peer);
-    for (const member of component) components.set(member, component);
+    for (const member of name === 'router' ? [name] : component) components.set(member, component);
   }
   const sites = new Map(nodes.map(({ name, address }) => [name, siteAt(underlay.sites, address)]));
   const sharesSite = (one: string, other: string): boolean =>

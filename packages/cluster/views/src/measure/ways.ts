@@ -8,6 +8,8 @@ import type { Span } from './meter.js';
 import { rounded } from './units.js';
 
 const WAYS_MAX = 1000;
+/** Frames that follow each other so closely count as one span of traffic. */
+const PAUSE_NS_MAX = SECOND / 10;
 
 interface Counts {
   readonly origin: number;
@@ -22,6 +24,8 @@ interface Counts {
 export class WayLog implements WaySink {
   /** The times in which a host waited for ARP's answer from a distant one. */
   readonly resolutions: Span[] = [];
+  /** The times in which clients on the router sent past links. */
+  readonly skips: { from: SimTime; until: SimTime }[] = [];
   /** By pair of nodes: when the latest question of ARP arrived. */
   private readonly askedAt = new Map<number, SimTime>();
   private readonly pairs = new Map<number, Counts>();
@@ -48,6 +52,12 @@ export class WayLog implements WaySink {
     this.countsOf(origin, target).drops += packets;
   }
 
+  skippedLinks(at: SimTime): void {
+    const last = this.skips.at(-1);
+    if (last !== undefined && at - last.until <= PAUSE_NS_MAX) last.until = at;
+    else this.skips.push({ from: at, until: at });
+  }
+
   resolving(origin: number, target: number, at: SimTime, isQuestion: boolean): void {
     const { nodes, underlay } = this.lab;
     const thereNs = Underlay.of(this.lab).delayNs(target, origin);
@@ -62,7 +72,8 @@ export class WayLog implements WaySink {
   /** The busiest come first. */
   ways(): Way[] {
     const valuesOf = pathValuesIn(this.lab);
-    const isHost = (node: number): boolean => this.lab.nodes[node]!.kind === 'host';
+    const kinds = this.lab.underlay.isRouterLinked ? ['host', 'router'] : ['host'];
+    const isHost = (node: number): boolean => kinds.includes(this.lab.nodes[node]!.kind);
     return [...this.pairs.values()]
       .filter(({ origin, target }) => origin !== target && isHost(origin) && isHost(target))
       .sort((one, other) => other.bytes - one.bytes || one.origin - other.origin || one.target - other.target)
