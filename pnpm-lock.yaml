@@ -1496,6 +1496,9 @@ importers:
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3
+      htmlparser2:
+        specifier: 10.0.0
+        version: 10.0.0
       sucrase:
         specifier: 3.35.1
         version: 3.35.1
