@@ -55,6 +55,12 @@ underlay: { links: [{ to: a, trace: lte.down }] }
 ---
 included: { lte.down: "4" }
 `;
+const TOPOLOGY = `
+hosts: [a]
+underlay: { topology: { file: net.gml, latency: 5ms, attach: { a: 0, router: 1 } } }
+---
+included: { net.gml: "graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 ] ]" }
+`;
 const INTERFACES = `
 coordinator: false
 hosts: { a: { address: 10.5.0.2/16, interfaces: { eth1: 172.30.0.2/24 } }, b: { address: 10.6.0.3/24 } }
@@ -79,6 +85,8 @@ it.each([
   ["hosts' engines and an underlay, without a file", ENGINES, false],
   ['links, without a file', LINKS, false],
   ['a trace, from a file', TRACE, true],
+  ['a topology, from a file', TOPOLOGY, true],
+  ['a topology, without a file', TOPOLOGY, false],
   ['interfaces, without a file', INTERFACES, false],
   ['sites and every setting, from a file', SITES + SETTINGS, true],
 ])('an export has %s', async (_, scenario, hasFile) => {

@@ -88,3 +88,17 @@ it('trace takes the detour, and blames the fault where there is none', () => {
     cause: { text: expect.stringContaining('a fault drops') },
   });
 });
+
+it('a linked router is as far as its links say, takes detours, and stays the near name server', () => {
+  const head = `${ring()}\n    - { between: [router, right], latency: 3ms }`;
+  const { results } = tracedLab(`${scenarioOf(head, ['nslookup outside.lab; true', 'ping -c 2 outside.lab'])}
+  - router: ping -c 2 host1
+  - fault: { partition: [[left], [right]] }
+  - router: ping -c 4 host1`);
+  expect(results[0]!.endedAt - results[0]!.startedAt).toBeLessThan(20e6);
+  expect([1, 3, 5].map((step) => timesOf(results[step]!.stdout))).toEqual([
+    [48, 48],
+    [48, 48],
+    [68, 68],
+  ]);
+});

@@ -8,13 +8,15 @@ import { ScenarioOperator, World } from '@netreel/world';
 function measured(text: string) {
   const scenario = readScenario('ways.yaml', `coordinator: false\n${text}`);
   const measuring = new Measuring(scenario);
+  const reported: string[] = [];
+  measuring.tap.on('CaveatReported', ({ body }) => reported.push(body.detail));
   const maker = new NodeMaker();
   const world = new World(scenario.lab, { become: (machine) => maker.become(machine), sink: measuring.tap.see });
   measuring.network.watch(maker, world);
   const operator = new ScenarioOperator(scenario);
   world.run(operator);
   const { figures, caveats } = measuring.end(operator.results, world.until, (output) => output);
-  return { ...figures, caveats: caveats.map(({ detail, subjects }) => `${detail} (${subjects.join()})`) };
+  return { ...figures, reported, caveats: caveats.map(({ detail, subjects }) => `${detail} (${subjects.join()})`) };
 }
 
 const PING = `
@@ -88,4 +90,36 @@ it.each([
   expect(measured(`${hosts}\n${underlay}${PING.replace('-c 2', `-c ${count}`)}`).caveats).toEqual(
     expected.map((each) => expect.stringMatching(each)),
   );
+});
+
+const STAR = 'switches: [s], links: [{ between: [a, s], latency: 1ms }, { between: [c, s], latency: 9ms }';
+const UPLINK = 'links: [{ from: c, latency: 20ms }';
+const BYPASS = [expect.stringMatching(/^traffic of router bypassed/)];
+
+it.each([
+  [STAR, 0, BYPASS],
+  [UPLINK, 0, BYPASS],
+  ['links: [{ from: a, latency: 20ms }', 0, []],
+  [`${STAR}, { between: [router, s], latency: 1ms }`, 20, []],
+  [`${UPLINK}, { from: router, latency: 1us }`, 20, []],
+  ['links: [{ between: [router, c], latency: 10ms }', 20, []],
+])('with %s], the router pings in %d ms', (keys, ms, expected) => {
+  const { measures, caveats } = measured(`hosts: [a, c]\nunderlay: { ${keys}] }${PING.replace('{ a:', '{ router:')}`);
+  expect([Math.round(measures![0]!.value! * 1000), caveats]).toEqual([ms, expected]);
+});
+
+it.each([
+  ['router: ping -c 1 c', BYPASS],
+  ['c: ping -c 1 router.lab', []],
+])('{ %s } beside a fault on a link, and before a figure', (step, expected) => {
+  const steps = PING.replace('[', `[{ fault: { delay: 1ms, to: s } }, { ${step} }, `);
+  const { reported, caveats } = measured(`hosts: [a, c]\nunderlay: { ${STAR}] }${steps}`);
+  expect([reported, caveats]).toEqual([expected, []]);
+});
+
+it('the way to the router counts what has passed its links', () => {
+  const { measures } = measured(`hosts: [a, c]\nunderlay: { ${STAR}, { between: [router, s] }] }
+steps: [{ router: ping -c 2 c }, { fault: { drop: 1, from: s, to: router } }, { router: ping -c 2 c }]
+measure: { back: { link: [c, router], take: packets }, lost: { link: [s, router], take: drops } }`);
+  expect(measures!.map(({ value }) => value)).toEqual([3, 1]);
 });

@@ -81,6 +81,15 @@ export interface LabOptions {
     readonly mtu?: number;
     /** A CSV file with a matrix of round trips between the hosts, in milliseconds. */
     readonly roundTrips?: string;
+    /** Switches and links from GraphML or GML, with the keys of a scenario's `underlay.topology`. */
+    readonly topology?: {
+      readonly file: string;
+      readonly attach?: Readonly<Record<string, string | number>>;
+      readonly latency?: Duration;
+      readonly bandwidth?: string;
+      readonly queue?: number | string;
+      readonly units?: Readonly<Record<string, string>>;
+    };
     /** Names of switches, which `links` may join. */
     readonly switches?: readonly string[];
     /** So long after a link of a switch is cut or mended, traffic changes its path: a second by default. */
@@ -213,9 +222,11 @@ function enginesOf(engine: LabOptions['engine'], hosts: LabOptions['hosts'], env
   };
 }
 
-/** The texts of the matrix and the traces, by their paths from the current folder. */
-function underlayFiles({ roundTrips, links = [] }: LabOptions['underlay'] = {}): Record<string, string> {
-  const files = [roundTrips, ...links.map(({ trace }) => trace)].filter((file) => typeof file === 'string');
+/** The texts of the topology, the matrix and the traces, by their paths from the current folder. */
+function underlayFiles({ topology, roundTrips, links = [] }: LabOptions['underlay'] = {}): Record<string, string> {
+  const files = [topology?.file, roundTrips, ...links.map(({ trace }) => trace)].filter(
+    (file) => typeof file === 'string',
+  );
   return Object.fromEntries(files.map((file) => [file, readTextFile(file)]));
 }
 
@@ -224,6 +235,9 @@ function withUnits(underlay: NonNullable<LabOptions['underlay']>): object {
   const { latency, links, roundTrips, rerouteAfter, ...rest } = underlay;
   return {
     ...rest,
+    ...(rest.topology?.latency !== undefined && {
+      topology: { ...rest.topology, latency: spelled('underlay.topology.latency', rest.topology.latency) },
+    }),
     ...(rerouteAfter !== undefined && { 'reroute-after': spelled('underlay.rerouteAfter', rerouteAfter) }),
     ...(roundTrips !== undefined && { 'round-trips': roundTrips }),
     ...(latency === undefined ? {} : { latency: spelled('underlay.latency', latency) }),

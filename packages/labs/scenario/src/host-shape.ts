@@ -10,11 +10,9 @@ import { engineShape } from './engine-shape.js';
 import { evidenceShape } from './evidence-shape.js';
 import { hostNames } from './expand.js';
 import { HOSTS_MAX } from './hosts-max.js';
-import { latency, linkShape } from './links/shape.js';
+import { SWITCHES_MAX, latency, linkShape, topologyShape } from './links/shape.js';
 import { SITE_KEYS } from './site-shape.js';
 import { bandwidth, duration, flag, text, whole, word } from './values.js';
-
-const SWITCHES_MAX = 1_000;
 
 const gateway = bareAddress.optional().describe("The router's address in the subnet; default: the first free one");
 
@@ -117,6 +115,7 @@ export const underlayShape = z
       .default({})
       .describe('Further subnets by name. Each is a broadcast domain; traffic between them is routed'),
     'round-trips': word.optional().describe('A CSV file with a matrix of round trips between networks or hosts, in ms'),
+    'topology': topologyShape.optional().describe('Switches and links from a file of GraphML or GML'),
     'switches': z
       .array(word)
       .max(SWITCHES_MAX, `a lab has at most ${SWITCHES_MAX} switches`)

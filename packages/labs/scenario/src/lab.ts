@@ -2,7 +2,7 @@
 // router is at .1 and the overlay coordinator at .2.
 
 import { refusedSetting } from '@netreel/engine';
-import { type InterfaceSpec, type LabSpec, type NodeSpec, type UnderlaySpec, defineLab,
+import { type InterfaceSpec, type LabSpec, type NodeSpec, defineLab,
   engineProfile } from '@netreel/sim';
 import { formatIpv4, inSubnet } from '@netreel/wire';
 import { AddressPlan, type Subnet } from './address-plan.js';
@@ -13,7 +13,7 @@ import { labSettingsOf } from './defaults.js';
 import { hostNames } from './expand.js';
 import type { HostShape } from './host-shape.js';
 import { COORDINATED_HOSTS_MAX } from './hosts-max.js';
-import { LinkReader } from './links/read.js';
+import { LinkReader, type UnderlayLinks } from './links/read.js';
 import { checkConnected } from './links/switches.js';
 import { OUTSIDE_HOST, hasContainers } from './outside/containers.js';
 import type { ScenarioSource } from './position.js';
@@ -116,7 +116,7 @@ class Topology {
     const nodes = [router, ...coordinator, ...hosts, ...this.outsideHost(first)];
     const underlay = { latencyNs: latency, bitsPerSecond: bandwidth, mtu, subnet: first.address, prefix: first.prefix,
       gateway: router.address, ...this.links(hosts), ...(sites.length > 0 && { sites }) };
-    checkConnected(this.source, underlay, Object.keys(shape.hosts));
+    checkConnected(this.source, underlay, [...Object.keys(shape.hosts), ...underlay.isRouterLinked ? ['router'] : []]);
     return { nodes, underlay };
   }
 
@@ -179,7 +179,7 @@ class Topology {
       `underlay.networks has no ${JSON.stringify(network)}${didYouMean(network, [...this.networks.keys()])}`);
   }
 
-  private links(hosts: readonly NodeSpec[]): Pick<UnderlaySpec, 'pairs' | 'links' | 'switches'> {
+  private links(hosts: readonly NodeSpec[]): UnderlayLinks {
     const networks = [...this.networks].map(([name, { address, prefix }]) =>
       ({ name, hosts: hosts.filter((host) => inSubnet(host.address, address, prefix)).map((host) => host.name) }));
     const ends = [...networks, ...hosts.map(({ name }) => ({ name, hosts: [name] }))];

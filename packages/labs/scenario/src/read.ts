@@ -191,16 +191,6 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const shape = withImpliedKeys(source, shapeOf(source, mistakes));
   // In the order of the file: the first one gets the first address.
   const hosts = Object.keys(shape.hosts);
-  const linkEnds = [...hosts, ...Object.keys(shape.underlay.networks), ...shape.underlay.switches ?? []];
-  for (const [place, link] of shape.underlay.links.entries()) {
-    link.between?.forEach((name, end) => mistakes.attempt(() =>
-      checkHost(source, ['underlay', 'links', place, 'between', end], name, linkEnds)));
-    for (const end of ['from', 'to'] as const) {
-      const name = link[end];
-      if (name === undefined) continue;
-      mistakes.attempt(() => checkHost(source, ['underlay', 'links', place, end], name, linkEnds));
-    }
-  }
   const images = mistakes.attempt(() => labImagesOf(source, shape));
   const deployed = mistakes.attempt(() => setUpOf(source, shape, images));
   // The steps may name the project's services.

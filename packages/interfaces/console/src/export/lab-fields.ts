@@ -39,7 +39,7 @@ export const LAB_FIELDS: Fields = {
   seed: keyed('seed'),
   epochSeconds: keyed('began', (seconds) => new Date(seconds * 1000).toISOString()),
   nodes: { what: 'some settings of the hosts' },
-  underlay: { what: 'some settings of the underlay' },
+  underlay: { what: 'some settings of the underlay', meaning: ({ underlay }) => ({ ...underlay, caveats: undefined }) },
   engine: keyed('engine'),
   apiVersion: keyed('api'),
   fixed: keyed('behaviour', (fixed) => ({ fixed })),

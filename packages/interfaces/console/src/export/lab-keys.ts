@@ -62,10 +62,16 @@ export function labKeys(recorded: LabSpec, text: string): LabKeys {
   }
 }
 
-/** The export holds the matrix and the traces itself. Other included files may have secrets. */
+/** The export holds the topology, the matrix and the traces itself. Other included files may have secrets. */
 function underlayFiles(source: ScenarioText): Keys {
-  const { underlay } = source.value as { underlay?: { 'round-trips'?: string; 'links'?: { trace?: string }[] } };
-  const files = [underlay?.['round-trips'], ...(underlay?.links ?? []).map(({ trace }) => trace)];
+  const { underlay } = source.value as {
+    underlay?: { 'topology'?: { file: string }; 'round-trips'?: string; 'links'?: { trace?: string }[] };
+  };
+  const files = [
+    underlay?.topology?.file,
+    underlay?.['round-trips'],
+    ...(underlay?.links ?? []).map(({ trace }) => trace),
+  ];
   const texts = files.flatMap((file) => (file ? [[file, source.textOf(String(file))]] : []));
   return texts.length === 0 ? {} : { included: Object.fromEntries(texts) };
 }

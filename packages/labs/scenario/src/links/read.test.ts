@@ -45,6 +45,14 @@ it.each([
   [TRACE, 'time,rate,dealy\n0,1Mbit,5ms', '"dealy" would have no effect'],
   [TRACE, 'time,loss\n2s,0\n1s,0', 'f:3: the time must be later'],
   [TRACE, 'time,loss\n#REF!,0\n1s,0', 'not "#REF!"'],
+  [TRACE, 'time,loss\n01/02/2026,0\n02/02/2026,0', 'may begin with the day or the month'],
+  [TRACE, 'time,loss\n2026-02-28,0\n2026-02-30,0', 'f:3: expected a date'],
+  [TRACE, '64 bytes from h: icmp_seq=1 ttl=5 time=2 ms', 'record with ping -D'],
+  [TRACE, '{"intervals":[],"error":"unable to connect"}', 'measured nothing: unable to connect'],
+  ['links: [{ to: a, rate: 1Mbit }]', '', 'did you mean bandwidth?'],
+  ['links: [{ to: a, max_queue_size: 5 }]', '', 'did you mean queue?'],
+  ['links: [{ to: a, rtt: 5ms }]', '', 'half of it as latency'],
+  [`switches: [s], links: [${STAR}, { from: router, loss: 1% }]`, '', 'router has no link'],
   [TRACE, '5\n3', 'f:2: the times'],
   ['links: [{ between: [a, b] }]', '', 'a link needs latency'],
   ['reroute-after: 1s', '', 'no effect without switches'],
@@ -69,4 +77,47 @@ it.each([
 ])('among switches, refuses %s', (keys, problem) => {
   const underlay = `{ switches: [s, t, u], links: [${STAR}, { between: [s, t] }, { between: [t, u] }] }`;
   expect(() => readScenario('lab.yaml', `hosts: [a, b, c]\nunderlay: ${underlay}\n${keys}`)).toThrow(problem);
+});
+
+it.each([
+  'timestamp (s),rtt (ms)\n1700000000,20\n1700000002,80',
+  '"Time","ping"\n1700000002000,80 ms\n1700000000000,20 ms',
+  '_time,rtt_ms\n2026-03-01T23:59:59.5Z,20\n2026-03-02T01:00:01.5+01:00,80',
+  'Date;Time;RTT (ms)\n01.03.2026;23:59:59;20\n02.03.2026;00:00:01;80',
+  'datetime,rtt_ms\n3/1/26 11:59:59 AM,20\n3/1/26 12:00:01 PM,80',
+  '@timestamp,rtt_ms\n"Mar 1, 2026 @ 10:00:00.000",20\n"Mar 1, 2026 @ 10:00:02.000",80',
+  '[1700000000.02] 64 bytes from h: icmp_seq=65535 ttl=5 time=20 ms\n[1700000002.08] icmp_seq=0 ttl=5 time=80 ms',
+])('reads the clock times of %j', (text) => {
+  expect(readTrace(text)).toEqual({ latency: { timesNs: [0, 2e9], periodNs: 4e9, values: [10e6, 40e6] } });
+});
+
+it('a probe of ping without an answer is an outage, and a late or second answer is none', () => {
+  const { latency, loss } = readTrace(`PING h (192.0.2.1) 56(84) bytes of data.
+[102.000] no answer yet for icmp_seq=2
+[102.020] 64 bytes from h: icmp_seq=3 ttl=5 time=20.0 ms
+[102.030] 64 bytes from h: icmp_seq=3 ttl=5 time=30.0 ms (DUP!)
+[102.500] 64 bytes from h: icmp_seq=2 ttl=5 time=1500 ms
+[103.001] From g icmp_seq=4 Destination Host Unreachable
+[104.040] 64 bytes from h: icmp_seq=5 ttl=5 time=40.0 ms
+6 packets transmitted, 3 received`);
+  expect(loss).toEqual({ timesNs: [0, 1e9, 2e9, 3e9, 4e9, 5e9], periodNs: 6e9, values: [1e6, 0, 0, 1e6, 0, 1e6] });
+  expect(latency!.values).toEqual([750e6, 750e6, 10e6, 10e6, 20e6, 20e6]);
+});
+
+it("iperf3's payload becomes a rate of frames, as the receiver saw it", () => {
+  const intervals = [1448, 0].map((rate) => ({ sum: { seconds: 0.5, bits_per_second: rate } }));
+  const sent = [{ sum: { seconds: 1, bits_per_second: 9000, sender: true } }];
+  const expected = { bandwidth: { timesNs: [0, 5e8], periodNs: 1e9, values: [1514, 0] } };
+  expect(readTrace(JSON.stringify({ intervals: sent, server_output_json: { intervals } }, null, 1))).toEqual(expected);
+  expect(readTrace(intervals.map((data) => JSON.stringify({ event: 'interval', data })).join('\n'))).toEqual(expected);
+});
+
+it.each([
+  ['between: [b, a], latency: 1ms, bandwidth: 1Mbit', 1],
+  ['between: [a, b], bandwidth: 2Mbit', 0],
+  ['from: a, to: b, latency: 1ms, bandwidth: 2Mbit', 0],
+])('a second entry { %s } gets %d warnings', (keys, count) => {
+  const links = `[{ between: [a, b], latency: 1ms, bandwidth: 1Mbit }, { ${keys} }]`;
+  const { lab } = readScenario('lab.yaml', `hosts: [a, b]\nunderlay: { links: ${links} }`);
+  expect(lab.underlay.caveats ?? []).toHaveLength(count);
 });

@@ -11,17 +11,23 @@ import {
 } from '@netreel/sim';
 import { ETHERNET } from '@netreel/wire';
 import { type Path, withoutUndefined } from '../checked.js';
+import { Mistakes } from '../mistakes.js';
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
+import { endNamed, readUnderlayFile } from './lookup.js';
+import { repeatedLinkCaveats } from './repeated.js';
 import { readRoundTrips } from './round-trips.js';
-import type { LinkShape } from './shape.js';
+import type { Trace } from './series.js';
+import { type LinkShape, SWITCHED_DIRECTIONS_MAX, namesOf } from './shape.js';
 import { problemAmongSwitches, readSwitches } from './switches.js';
-import { TableError } from './table.js';
-import { type Trace, readTrace } from './trace.js';
+import { TOPOLOGY_PATH, type Topology, expandTopology } from './topology/expand.js';
+import { readTrace } from './trace.js';
 
 const PAIRS_MAX = 100_000;
 const DIRECTIONS_MAX = 2_000;
-const SWITCHED_DIRECTIONS_MAX = 10_000;
+const ROUTER: LinkEnd = { name: 'router', hosts: ['router'] };
+
+export type UnderlayLinks = Pick<UnderlaySpec, 'pairs' | 'links' | 'switches' | 'isRouterLinked' | 'caveats'>;
 
 export class LinkReader {
   private readonly pairs: UnderlaySpec['pairs'][number][] = [];
@@ -30,6 +36,7 @@ export class LinkReader {
 
   private readonly ends: ReadonlyMap<string, LinkEnd>;
   private readonly switches: SwitchesSpec | undefined;
+  private readonly topology: Topology;
 
   /** `places`: the lab's networks and hosts. */
   constructor(
@@ -37,26 +44,56 @@ export class LinkReader {
     private readonly underlay: ScenarioShape['underlay'],
     places: readonly LinkEnd[],
   ) {
-    this.switches = readSwitches(source, underlay, places);
-    const switches = this.switches?.names.map((name) => ({ name, hosts: [] })) ?? [];
-    this.ends = new Map([...places, ...switches].map((end) => [end.name, end]));
+    const ends = new Map(places.map((end) => [end.name, end]));
+    // A network may have that name.
+    if (!ends.has(ROUTER.name)) ends.set(ROUTER.name, ROUTER);
+    this.topology = expandTopology(source, underlay, ends);
+    this.switches = readSwitches(source, underlay, places, this.topology.switches);
+    for (const name of this.switches?.names ?? []) ends.set(name, { name, hosts: [] });
+    this.ends = ends;
   }
 
-  read(): Pick<UnderlaySpec, 'pairs' | 'links' | 'switches'> {
+  read(): UnderlayLinks {
+    this.checkNames();
     const { 'round-trips': matrix, 'links': entries } = this.underlay;
     if (matrix !== undefined) this.addRoundTrips(['underlay', 'round-trips'], matrix);
+    for (const entry of this.topology.entries) this.addEntry(TOPOLOGY_PATH, entry);
     for (const [place, entry] of entries.entries()) this.addEntry(['underlay', 'links', place], entry);
     const links = [...this.links.values()].map(({ spec, path }) => {
       const problem = this.problemOf(spec);
       if (problem !== undefined) throw this.source.error(path, problem);
       return this.switches && spec.from && spec.to ? { latencyNs: this.underlay.latency, ...spec } : spec;
     });
-    return { pairs: this.pairs, ...(links.length > 0 && { links }), ...(this.switches && { switches: this.switches }) };
+    const named = [...this.topology.entries, ...entries].flatMap(namesOf);
+    const isRouterLinked = named.some((name) => this.ends.get(name ?? '') === ROUTER);
+    const caveats = [
+      ...this.topology.caveats,
+      ...repeatedLinkCaveats(this.source, entries, this.switches !== undefined),
+    ];
+    return {
+      pairs: this.pairs,
+      // Only a lab with a list of links tells the router's programs from its gateways.
+      ...((links.length > 0 || isRouterLinked) && { links }),
+      ...(this.switches && { switches: this.switches }),
+      ...(isRouterLinked && { isRouterLinked }),
+      ...(caveats.length > 0 && { caveats }),
+    };
+  }
+
+  private checkNames(): void {
+    const mistakes = new Mistakes();
+    for (const [place, entry] of this.underlay.links.entries()) {
+      for (const [end, name] of namesOf(entry).entries()) {
+        const path = ['underlay', 'links', place, ...(entry.between ? ['between', end] : [end === 0 ? 'from' : 'to'])];
+        if (name !== undefined) mistakes.attempt(() => endNamed(this.source, path, this.ends, name));
+      }
+    }
+    mistakes.raise();
   }
 
   private addRoundTrips(path: Path, file: string): void {
-    const { ends } = this;
-    const delays = this.readFile(path, file, (text) => readRoundTrips(text, [...ends.keys()]));
+    const ends = new Map([...this.ends].filter(([, end]) => end !== ROUTER));
+    const delays = readUnderlayFile(this.source, path, file, (text) => readRoundTrips(text, [...ends.keys()]));
     for (const { from, to, latencyNs } of delays) this.addPairs(path, ends.get(from)!, ends.get(to)!, latencyNs, true);
     // A misspelt region would otherwise be next door to all others.
     const linked = this.underlay.links.flatMap((link) => ((link.latency ?? link.trace) ? namesOf(link) : []));
@@ -73,8 +110,6 @@ export class LinkReader {
     if (isBare && this.switches === undefined) {
       throw this.source.error(path, 'a link needs latency, bandwidth, loss, jitter or trace');
     }
-    // `scenarioOf` reports unknown names.
-    if (namesOf(entry).some((name) => name !== undefined && !this.ends.has(name))) return;
     const [from, to] = namesOf(entry).map((name) => (name === undefined ? undefined : this.ends.get(name)!));
     const { latency, bandwidth, queue, loss, jitter } = { ...entry, ...this.traceOf(path, entry) };
     let delayNs: number | StepSeries | undefined = latency;
@@ -99,7 +134,7 @@ export class LinkReader {
 
   private traceOf(path: Path, entry: LinkShape): Trace {
     if (entry.trace === undefined) return {};
-    const trace = this.readFile([...path, 'trace'], entry.trace, readTrace);
+    const trace = readUnderlayFile(this.source, [...path, 'trace'], entry.trace, readTrace);
     const twice = (Object.keys(trace) as (keyof Trace)[]).find((key) => entry[key] !== undefined);
     if (twice !== undefined)
       throw this.source.error([...path, twice], `${entry.trace} gives the ${twice} too; keep one`);
@@ -152,17 +187,4 @@ export class LinkReader {
       ? `a queue must hold a frame of ${frameBytes}B`
       : undefined;
   }
-
-  private readFile<T>(path: Path, file: string, read: (text: string) => T): T {
-    const text = this.source.textOf(file);
-    if (text === undefined) throw this.source.error(path, `${file}: cannot be read: no such file`);
-    try {
-      return read(text);
-    } catch (error) {
-      if (!(error instanceof TableError)) throw error;
-      throw this.source.error(path, `${file}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
-    }
-  }
 }
-
-const namesOf = ({ between, from, to }: LinkShape): (string | undefined)[] => between ?? [from, to];

@@ -1,10 +1,12 @@
-// The keys of an entry of `underlay.links`.
+// The keys of an entry of `underlay.links`, and those of `underlay.topology`.
 
 import type { LinkQueue } from '@netreel/sim';
 import { z } from 'zod';
 import { plainSpelling, readSize, readWhole } from '../spelling.js';
 import { bandwidth, duration, share, text, word } from '../values.js';
 
+export const SWITCHES_MAX = 1_000;
+export const SWITCHED_DIRECTIONS_MAX = 10_000;
 const QUEUE_PACKETS_MAX = 100_000;
 const QUEUE_BYTES_MAX = 100_000_000;
 
@@ -27,7 +29,7 @@ export const linkShape = z
     between: z
       .tuple([text, text])
       .optional()
-      .describe('Two hosts, switches or underlay networks; each direction has its own queue'),
+      .describe('Two hosts, switches or underlay networks, or router; each direction has its own queue'),
     from: text.optional().describe('With to: one direction. Alone: the uplink of this host or network'),
     to: text.optional().describe('Alone: the downlink of this host or network'),
     latency: latency.optional().describe('One-way delay; that of an uplink or downlink adds to the rest of the way'),
@@ -39,7 +41,11 @@ export const linkShape = z
     jitter: duration
       .optional()
       .describe('The delay varies evenly by up to this much either way; packets keep their order'),
-    trace: word.optional().describe('A CSV file with rate, delay or loss over time, or a trace of Mahimahi'),
+    trace: word
+      .optional()
+      .describe(
+        'A CSV file with rate, delay or loss over time, the output of ping -D or iperf3 -J, or a trace of Mahimahi',
+      ),
   })
   .refine(
     ({ between, from, to }) => (between === undefined) !== ((from ?? to) === undefined),
@@ -47,3 +53,28 @@ export const linkShape = z
   );
 
 export type LinkShape = z.output<typeof linkShape>;
+
+export const namesOf = ({ between, from, to }: LinkShape): (string | undefined)[] => between ?? [from, to];
+
+/** A key for each direction that an entry covers. */
+export function directionsOf(entry: LinkShape): string[] {
+  const [from, to] = namesOf(entry);
+  return [[from, to], ...(entry.between ? [[to, from]] : [])].map((ends) => JSON.stringify(ends));
+}
+
+export const topologyShape = z.strictObject(
+  {
+    file: word.describe('GraphML or GML. Each node becomes a switch, and each edge a link'),
+    attach: z.record(z.string(), word).optional().describe('By host, network or router: the label or id of its node'),
+    latency: latency.optional().describe('Of edges that have neither a latency nor coordinates at both ends'),
+    bandwidth: bandwidth.optional().describe('Of edges that state none; default: no limit'),
+    queue: queue.optional().describe('Of each edge with a bandwidth (default: 1000)'),
+    units: z
+      .record(z.string(), word)
+      .optional()
+      .describe('By attribute: the unit of its bare numbers, such as ms, km, Mbit, percent or fraction'),
+  },
+  { error: ({ code }) => (code === 'invalid_type' ? 'expected { file: FILE, attach: { HOST: NODE } }' : undefined) },
+);
+
+export type TopologyShape = z.output<typeof topologyShape>;

@@ -18,14 +18,15 @@ import type { ScenarioShape } from '../shape.js';
 /** Each pair of hosts has a path. */
 const HOSTS_MAX = 512;
 
-/** `places`: the lab's networks and hosts. */
+/** `places`: the lab's networks and hosts. `imported`: the switches of its topology. */
 export function readSwitches(
   source: ScenarioSource,
   underlay: ScenarioShape['underlay'],
   places: readonly LinkEnd[],
+  imported: readonly string[],
 ): SwitchesSpec | undefined {
   const { 'switches': names = [], 'reroute-after': rerouteAfterNs } = underlay;
-  if (names.length === 0) {
+  if (names.length + imported.length === 0) {
     if (rerouteAfterNs === undefined) return undefined;
     throw source.error(['underlay', 'reroute-after'], 'reroute-after has no effect without switches');
   }
@@ -43,7 +44,7 @@ export function readSwitches(
     if (problem) throw source.error(['underlay', 'switches', place], problem);
     taken.add(name);
   }
-  return { names, rerouteAfterNs: rerouteAfterNs ?? SECOND };
+  return { names: [...names, ...imported], rerouteAfterNs: rerouteAfterNs ?? SECOND };
 }
 
 export function problemAmongSwitches({ from, to, latencyNs }: LinkSpec): string | undefined {

@@ -18,7 +18,7 @@ export interface Row {
   readonly cells: readonly string[];
 }
 
-const ROWS_MAX = 100_000;
+export const ROWS_MAX = 100_000;
 /** The header is among so many rows at the top. */
 const TOP_ROWS = 30;
 /** A spreadsheet's error, such as #REF!, is none. */
@@ -106,7 +106,7 @@ export class Table {
 
 /** Parts `rate (Mbit/s)` or `delay_ms` into a name in lower case and the rest, which may be a unit. */
 export function headingOf(cell: string): { readonly name: string; readonly unit: string } {
-  const words = cell.replace(/^(?:# ?)?(?:packet|one.way)?[ _-]?/i, '').replace(/^round.?trip(?:.time)?/i, 'rtt');
+  const words = cell.replace(/^(?:# ?|@)?(?:packet|one.way)?[ _-]?/i, '').replace(/^round.?trip(?:.time)?/i, 'rtt');
   const [, name = '', rest = ''] = /^([A-Z]?[a-z]+|[A-Z]+)(.*)$/.exec(words) ?? [];
   const unit = rest
     .replace(/[()[\]_]/g, ' ')

@@ -1,22 +1,20 @@
-// The trace of a link: a table of rate, delay and loss over time, or Mahimahi's list of milliseconds.
+// The trace of a link: a table of rate, delay and loss over time, a tool's output, or Mahimahi's milliseconds.
 
-import { type DeliverySlots, SECOND, type StepSeries } from '@netreel/sim';
+import type { DeliverySlots } from '@netreel/sim';
 import { readBandwidth, readDuration, readShare } from '../spelling.js';
+import { readClockTimes } from './clock-times.js';
+import { readIperfTrace } from './iperf-trace.js';
+import { isPingOutput, readPingTrace } from './ping-trace.js';
+import { type Timing, type Trace, timingOf } from './series.js';
 import { Table, TableError, headingOf } from './table.js';
-
-/** By the keys of a link that they stand for. */
-export interface Trace {
-  bandwidth?: StepSeries | DeliverySlots;
-  latency?: StepSeries;
-  loss?: StepSeries;
-}
 
 const SLOTS_MAX = 2_000_000;
 
 const COLUMNS = {
   time: { names: ['time', 't', 'at', 'timestamp', 'elapsed', 'seconds'], read: readDuration },
+  date: { names: ['date', 'datetime', 'epoch', 'unix', 'ts'], read: readDuration },
   bandwidth: { names: ['rate', 'bandwidth', 'bw', 'bitrate', 'throughput', 'capacity'], read: readBandwidth },
-  latency: { names: ['delay', 'latency', 'rtt'], read: readDuration },
+  latency: { names: ['delay', 'latency', 'rtt', 'ping'], read: readDuration },
   loss: { names: ['loss'], read: readShare },
 };
 type Column = keyof typeof COLUMNS;
@@ -28,16 +26,19 @@ const columnOf = (cell: string): Column | undefined =>
 
 /** Throws a TableError. */
 export function readTrace(text: string): Trace {
+  if (/^\s{0,9}\{\s*"/m.test(text)) return readIperfTrace(text);
+  if (isPingOutput(text)) return readPingTrace(text);
   const table = Table.read(text, (cell) => columnOf(cell) !== undefined, 2);
   if (table === undefined) return { bandwidth: readSlots(text) };
   refuseUnknownColumns(table);
-  const timing = timingOf(table);
+  const { timing, isNewestFirst } = readTimes(table);
   const trace: Trace = {};
   for (const key of ['bandwidth', 'latency', 'loss'] as const) {
     const values = valuesOf(table, key);
     if (key === 'bandwidth' && values?.every((value) => value === 0)) throw new TableError('the rate is always 0');
-    if (values !== undefined) trace[key] = { ...timing, values };
+    if (values !== undefined) trace[key] = { ...timing, values: isNewestFirst ? values.reverse() : values };
   }
+  if (Object.keys(trace).length === 0) throw new TableError(EXPECTED, table.header.line);
   return trace;
 }
 
@@ -51,15 +52,30 @@ function refuseUnknownColumns({ header, rows }: Table): void {
   throw new TableError(`column ${JSON.stringify(unknown)} would have no effect; ${EXPECTED}`, header.line);
 }
 
-/** The last row lasts as long as the one before it. */
-function timingOf(table: Table): Omit<StepSeries, 'values'> {
-  const times = valuesOf(table, 'time');
-  if (times === undefined) throw new TableError(EXPECTED, table.header.line);
-  if (times.length === 0) throw new TableError('no row follows the header', table.header.line);
-  const early = times.findIndex((time, row) => row > 0 && time <= times[row - 1]!);
-  if (early >= 0) throw new TableError('the time must be later than in the row before', table.rows[early]!.line);
-  const timesNs = times.map((time) => time - times[0]!);
-  return { timesNs, periodNs: timesNs.length === 1 ? SECOND : 2 * timesNs.at(-1)! - timesNs.at(-2)! };
+function readTimes(table: Table): { timing: Timing; isNewestFirst: boolean } {
+  const { header, rows } = table;
+  if (rows.length === 0) throw new TableError('no row follows the header', header.line);
+  const clockTimes = clockTimesOf(table);
+  const times = clockTimes ?? valuesOf(table, 'time') ?? valuesOf(table, 'date');
+  if (times === undefined) throw new TableError(EXPECTED, header.line);
+  const isNewestFirst = (clockTimes?.[1] ?? 0) < 0;
+  const odd = times.findIndex((time, row) => row > 0 && Math.sign(time - times[row - 1]!) !== (isNewestFirst ? -1 : 1));
+  if (odd < 0) return { timing: timingOf(isNewestFirst ? times.reverse() : times), isNewestFirst };
+  throw new TableError(
+    `the time must be ${isNewestFirst ? 'earlier' : 'later'} than in the row before`,
+    rows[odd]!.line,
+  );
+}
+
+/** A time of day may have its date in another column. */
+function clockTimesOf({ header, rows }: Table): number[] | undefined {
+  const kinds = header.cells.map(columnOf);
+  const [date, time] = [kinds.indexOf('date'), kinds.indexOf('time')];
+  const column = time < 0 ? date : time;
+  if (column < 0) return undefined;
+  const columns = date >= 0 && /^\d\d?:/.test(rows[0]!.cells[time] ?? '') ? [date, time] : [column];
+  const cells = rows.map((row) => ({ line: row.line, text: columns.map((each) => row.cells[each]).join(' ') }));
+  return readClockTimes(cells, headingOf(header.cells[column]!).unit);
 }
 
 function valuesOf(table: Table, key: Column): number[] | undefined {
@@ -71,12 +87,12 @@ function valuesOf(table: Table, key: Column): number[] | undefined {
   const values = table.rows.map((row) =>
     table.quantity(row, cells.indexOf(cell), name === 'seconds' ? 's' : unit, COLUMNS[key].read),
   );
-  return name === 'rtt' ? values.map((ns) => Math.round(ns / 2)) : values;
+  return name === 'rtt' || name === 'ping' ? values.map((ns) => Math.round(ns / 2)) : values;
 }
 
 function readSlots(text: string): DeliverySlots {
   const slotsMs: number[] = [];
-  const expected = `${EXPECTED}, or Mahimahi's whole milliseconds, one in each line`;
+  const expected = `${EXPECTED}, the output of ping -D or iperf3 -J, or Mahimahi's milliseconds, one in each line`;
   for (const [place, line] of text.split(/\r\n?|\n/).entries()) {
     const word = line.trim();
     if (word === '' || word.startsWith('#')) continue;

@@ -54,7 +54,9 @@ function linkOf(ends: readonly [string, string], names: MeasureNames): TrafficPl
   if (ends.some((end) => lab.underlay.switches?.names.includes(end))) return hopOf(ends, names);
   const groups = new Map<string, readonly string[]>([
     ...knownUnderlay(lab).sites.map(({ name, hosts }) => [name, hosts] as const),
-    ...lab.nodes.filter(({ kind }) => kind === 'host').map(({ name }) => [name, [name]] as const),
+    ...lab.nodes
+      .filter(({ kind }) => kind === 'host' || (kind === 'router' && lab.underlay.isRouterLinked))
+      .map(({ name }) => [name, [name]] as const),
   ]);
   const hostsAt = (end: 0 | 1): readonly string[] => {
     const [name, known] = [ends[end], [...groups.keys(), ...(lab.underlay.switches?.names ?? [])]];

@@ -1,0 +1,60 @@
+// The output of `iperf3 --json` or `--json-stream` as the trace of a link's rate.
+
+import { SECOND } from '@netreel/sim';
+import { z } from 'zod';
+import { type Trace, timingOf } from './series.js';
+import { ROWS_MAX, TableError } from './table.js';
+
+/** iperf3 counts payload, and a link counts Ethernet frames. */
+const TCP_FRAME_RATIO = 1514 / 1448;
+const UDP_HEADERS_BYTES = 42;
+
+const sumShape = z.object({
+  seconds: z.number().min(0),
+  bits_per_second: z.number().min(0),
+  omitted: z.boolean().optional(),
+  sender: z.boolean().optional(),
+  lost_percent: z.number().nullish(),
+});
+const testShape = z.object({ protocol: z.string(), blksize: z.number().positive(), bidir: z.number() }).partial();
+const sideShape = z.object({
+  start: z.object({ test_start: testShape.optional() }).optional(),
+  intervals: z.array(z.object({ sum: sumShape })),
+  error: z.string().optional(),
+});
+const reportShape = sideShape.extend({ server_output_json: sideShape.optional() });
+
+/** Throws a TableError. */
+export function readIperfTrace(text: string): Trace {
+  const report = reportShape.safeParse(parse(text)).data;
+  if (report === undefined) throw new TableError('expected the JSON of iperf3, with a sum in each of its intervals');
+  const { protocol, blksize = 1448, bidir } = report.start?.test_start ?? {};
+  if (bidir) throw new TableError('a test with --bidir has two rates; record each direction by itself');
+  // A sender counts what enters its buffer, so the receiver's figures are nearer to the link's.
+  const { intervals } = report.intervals[0]?.sum.sender === false ? report : (report.server_output_json ?? report);
+  const sums = intervals.map(({ sum }) => sum).filter(({ omitted, seconds }) => !omitted && seconds * SECOND >= 1);
+  if (sums.length === 0) throw new TableError(`iperf3 measured nothing${report.error ? `: ${report.error}` : ''}`);
+  if (sums.length > ROWS_MAX) throw new TableError(`a trace has at most ${ROWS_MAX} intervals`);
+  if (protocol === 'UDP' && sums[0]!.lost_percent === undefined) {
+    throw new TableError("a sender of UDP reports what it offered; record with -R, or take the server's JSON");
+  }
+  const ratio = protocol === 'UDP' ? 1 + UDP_HEADERS_BYTES / blksize : TCP_FRAME_RATIO;
+  const values = sums.map((sum) => Math.round(sum.bits_per_second * ratio));
+  if (values.every((value) => value === 0)) throw new TableError('the rate is always 0');
+  const bounds = [0];
+  for (const { seconds } of sums) bounds.push(bounds.at(-1)! + seconds * SECOND);
+  const { timesNs } = timingOf(bounds);
+  return { bandwidth: { timesNs: timesNs.slice(0, -1), periodNs: timesNs.at(-1)!, values } };
+}
+
+function parse(text: string): unknown {
+  const json = text.replace(/^(?:warning|iperf3):.*/gim, '').trim();
+  try {
+    if (!/^\{\s*"event"/.test(json)) return JSON.parse(json);
+    const events = json.split(/[\r\n]+/).map((line) => JSON.parse(line) as { event: string; data: unknown });
+    const intervals = events.filter(({ event }) => event === 'interval').map(({ data }) => data);
+    return { ...Object.fromEntries(events.map(({ event, data }) => [event, data])), intervals };
+  } catch (error) {
+    throw new TableError(`expected the JSON of one run of iperf3: ${(error as Error).message}`);
+  }
+}

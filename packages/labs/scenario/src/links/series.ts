@@ -1,0 +1,21 @@
+// What the readers of a link's trace give.
+
+import { type DeliverySlots, SECOND, type StepSeries } from '@netreel/sim';
+import { TableError } from './table.js';
+
+/** By the keys of a link that they stand for. */
+export interface Trace {
+  bandwidth?: StepSeries | DeliverySlots;
+  latency?: StepSeries;
+  loss?: StepSeries;
+}
+
+export type Timing = Omit<StepSeries, 'values'>;
+
+/** Of rising times in nanoseconds. The last value lasts as long as the one before it. */
+export function timingOf(times: readonly number[]): Timing {
+  const timesNs = times.map((time) => Math.round(time - times[0]!));
+  const periodNs = timesNs.length === 1 ? SECOND : 2 * timesNs.at(-1)! - timesNs.at(-2)!;
+  if (!Number.isSafeInteger(periodNs)) throw new TableError('the trace is longer than a run can last: 104 days');
+  return { timesNs, periodNs };
+}
