@@ -8,6 +8,7 @@ export const LAB_SETTINGS = [
   'ext4-journal',
   'instant-pulls',
   'calibrate-clients',
+  'poisson-arrivals',
 ] as const;
 
 export type LabSetting = (typeof LAB_SETTINGS)[number];

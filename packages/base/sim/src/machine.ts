@@ -171,13 +171,15 @@ export class Machine {
     if (this.overdue.size === 0 || !this.overdue.delete(ticket)) this.agenda.cancel(ticket);
   }
 
-  /** The node's own sequence of draws for one purpose, such as `link/host2/loss`. */
+  /** The node's own draws for one purpose, such as `link/host2/loss`. With a leading slash, all nodes draw alike. */
   random(purpose: string): RandomStream {
     const owner = purpose.slice(purpose.lastIndexOf('/') + 1);
     let streams = this.streams.get(owner);
     if (streams === undefined) this.streams.set(owner, streams = new Map());
     let stream = streams.get(purpose);
-    if (stream === undefined) streams.set(purpose, stream = new RandomStream(this.seed, `${this.name}/${purpose}`));
+    if (stream !== undefined) return stream;
+    stream = new RandomStream(this.seed, purpose.startsWith('/') ? purpose : `${this.name}/${purpose}`);
+    streams.set(purpose, stream);
     return stream;
   }
 

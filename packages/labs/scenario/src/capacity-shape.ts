@@ -3,7 +3,10 @@
 import type { LabSpec, ServiceTime } from '@netreel/sim';
 import { z } from 'zod';
 import { withoutUndefined } from './checked.js';
+import { readDistribution } from './distribution/read.js';
+import { drawnTime } from './distribution/shape.js';
 import { unsyncedFate } from './fault-keys.js';
+import type { ScenarioSource } from './position.js';
 import { readSize } from './spelling.js';
 import { duration, text, whole } from './values.js';
 
@@ -20,27 +23,34 @@ export const diskShape = z.strictObject({
       'What a power loss does to unsynced writes, unless it says: lost, kept, torn or '
         + 'random (default: lost in a deep drill; elsewhere only real images lose them)',
     ),
-  sync: duration.optional().describe('How long a sync takes (default: no time)'),
+  sync: drawnTime.optional().describe('How long a sync takes: a time or a distribution (default: no time)'),
   rate: bytesPerSecond.optional().describe('How fast a disk writes, such as 100MB/s (default: no limit)'),
 });
 
 const serviceTime = z.strictObject({
-  time: duration.describe('How long a worker takes for a request'),
+  time: drawnTime.describe('How long a worker takes for a request: a time or a distribution'),
   workers: whole(1, WORKERS_MAX).default(1).describe('How many requests a container serves at once (default: 1)'),
 });
 
 export const serviceTimesShape = z.record(
   z.string(),
-  duration
-    .transform((time) => ({ time, workers: 1 }))
-    .or(serviceTime)
-    .transform(({ time, workers }): ServiceTime => ({ timeNs: time, workers })),
+  duration.transform((time) => ({ time, workers: 1 })).or(serviceTime),
 );
 
-export function diskOf({ unsynced, sync, rate }: z.output<typeof diskShape> = {}): Pick<
+export function serviceTimesOf(source: ScenarioSource, given: z.output<typeof serviceTimesShape>): Record<string, ServiceTime> {
+  return Object.fromEntries(
+    Object.entries(given).map(([name, { time, workers }]) => [
+      name,
+      { timeNs: readDistribution(source, ['service-times', name, 'time'], time), workers },
+    ]),
+  );
+}
+
+export function diskOf(source: ScenarioSource, { unsynced, sync, rate }: z.output<typeof diskShape> = {}): Pick<
   LabSpec,
   'unsynced' | 'diskSpeed'
 > {
-  const diskSpeed = withoutUndefined({ syncNs: sync, bytesPerSecond: rate });
+  const syncNs = sync && readDistribution(source, ['disk', 'sync'], sync);
+  const diskSpeed = withoutUndefined({ syncNs, bytesPerSecond: rate });
   return { ...(unsynced && { unsynced }), ...((sync ?? rate) !== undefined && { diskSpeed }) };
 }

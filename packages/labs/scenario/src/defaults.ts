@@ -37,6 +37,7 @@ const GENERATIONS: Readonly<Record<number, Defaults>> = {
       'task-stop-delay',
       'ext4-journal',
       'calibrate-clients',
+      'poisson-arrivals',
     ],
   },
 };
@@ -53,6 +54,7 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'ext4-journal': 'A power loss treats all files of a host as one ext4 does, not each volume as a disk of its own',
   'instant-pulls': 'The pull of an image takes no time',
   'calibrate-clients': 'A checked workload first makes a few changes and reads them back, and faults wait for that',
+  'poisson-arrivals': 'A workload that a measure reads sends its requests at random moments, not evenly',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, {
@@ -98,7 +100,8 @@ export function labSettingsOf(scenario: unknown): LabSetting[] {
   const { measure, steps, meanwhile, files } = keys;
   // A lab's hosts start without images, and a figure must not include a pull that nobody asked for.
   const skipsPulls = measure !== undefined && !PULL_COMMAND.test(JSON.stringify([steps, meanwhile, files]));
-  const lab = [...defaultsOf(keys).lab, ...(skipsPulls ? ['instant-pulls'] : [])];
+  const usual = defaultsOf(keys).lab.filter((name) => name !== 'poisson-arrivals' || measure !== undefined);
+  const lab = [...usual, ...(skipsPulls ? ['instant-pulls'] : [])];
   return LAB_SETTINGS.filter((name) => keys[name] ?? lab.includes(name));
 }
 

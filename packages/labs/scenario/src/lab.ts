@@ -6,7 +6,7 @@ import { type InterfaceSpec, type LabSpec, type NodeSpec, defineLab,
   engineProfile } from '@netreel/sim';
 import { formatIpv4, inSubnet } from '@netreel/wire';
 import { AddressPlan, type Subnet } from './address-plan.js';
-import { diskOf } from './capacity-shape.js';
+import { diskOf, serviceTimesOf } from './capacity-shape.js';
 import type { WrittenAddress } from './address-shape.js';
 import { type Path, checked } from './checked.js';
 import { labSettingsOf } from './defaults.js';
@@ -45,8 +45,8 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.interleaving === undefined ? {} : { interleaving: shape.interleaving }),
     ...(shape.computing === 'measured' && { computing: shape.computing }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
-    ...diskOf(shape.disk),
-    ...(shape['service-times'] && { serviceTimes: shape['service-times'] }),
+    ...diskOf(source, shape.disk),
+    ...(shape['service-times'] && { serviceTimes: serviceTimesOf(source, shape['service-times']) }),
     ...(settings.length === 0 ? {} : { settings }),
     // Start times without a list of settings would imply some.
     ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'], settings }),

@@ -16,6 +16,7 @@ import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
 import { secretsOf, hasOperations, visitShape, visitStep, workloadShape, workloadStep } from './workload-shape.js';
+import { ownTimingOf } from './workload-pace.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape));
@@ -59,7 +60,8 @@ export class StepReader {
   readonly workloads = new Set<string>();
 
   constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes,
-    private readonly deployment?: Deployment, private readonly calibratesClients = false) {
+    private readonly deployment?: Deployment, private readonly calibratesClients = false,
+    private readonly poissonWorkloads: readonly string[] = []) {
     this.groups = [...known.groups ?? []];
     for (const { name, host } of deployment?.services.flatMap((each) => each.containers) ?? []) {
       this.containers.set(name, host);
@@ -233,7 +235,9 @@ export class StepReader {
     this.workloads.add(workload.name);
     Object.assign(this.secrets, secretsOf(this.source, path, workload));
     const [host, container] = this.placed([...path, 'from'], workload.from);
-    const usual = this.calibratesClients && hasOperations(workload) && { calibrate: true };
+    const isPoisson = this.poissonWorkloads.includes(workload.name) && ownTimingOf(workload) === undefined;
+    const usual = hasOperations(workload) ? this.calibratesClients && { calibrate: true }
+      : isPoisson && { arrivals: 'poisson' as const };
     const step = { ...head, ...workloadStep(this.source, path, { ...usual, ...workload }, host, container) };
     if (workload.group === undefined) return step;
     const group = { name: workload.group.name, members: workload.group.members };

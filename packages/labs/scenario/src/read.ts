@@ -43,6 +43,7 @@ import { isAbsent, readTextFile } from './text-file.js';
 import { withUnnamedHosts } from './unnamed-hosts.js';
 import { UPLOAD_PREFIX, readUpload } from './upload-shape.js';
 import { checkTotals } from './totals.js';
+import { poissonWorkloadsOf } from './workload-pace.js';
 
 /** What is chosen for a scenario file from outside. */
 export interface FileChoices {
@@ -200,7 +201,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   if (lab === undefined) mistakes.raise();
   const known = { ...knownOf(hosts, shape.outside), ...(shape['outside-host'] && { outsideHost: OUTSIDE_HOST }),
     underlay: knownUnderlay(lab!, Object.keys(shape.outside ?? {}).length) };
-  const reader = new StepReader(source, known, deployed?.deployment, lab!.settings?.includes('calibrate-clients'));
+  const reader = new StepReader(source, known, deployed?.deployment, lab!.settings?.includes('calibrate-clients'),
+    poissonWorkloadsOf(lab!, shape.measure));
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? [])
       .map((step) => withFormerMeaning(shape, step));

@@ -3,7 +3,7 @@
 import { type ClientsPlan, type RequestPlan, type StreamVisit, type VisitPlan, areInOrder, retriesNs,
   writeCheckpoints, writeRetry, writingRequestOf,
   dataSourceOf, finalReadsNsOf } from '@netreel/load';
-import { HOUR, MINUTE, SECOND, pausedNs, writeDuration } from '@netreel/sim';
+import { HOUR, MINUTE, SECOND, type TimeDistribution, meanNsOf, pausedNs, writeDuration } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { PERCENTILES, type Percentile } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
@@ -27,12 +27,12 @@ import { readRate } from './spelling.js';
 import { httpUrlOf, isWebSocketUrl, streamPlanOf, streamShape } from './stream-shape.js';
 import { testWorkloadOf } from './test-workload.js';
 import { duration, flag, names, share, text, whole, word } from './values.js';
+import { DEFAULT_RATE, type Pace, paceKeys, readPace } from './workload-pace.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
 const ADDRESS = /^((?:http|ws)s?:\/\/|tcp:\/\/[^/]+:\d+)/;
 
 const CHECKPOINTS_MAX = 2000;
-const DEFAULT_RATE = '10/s';
 const TRANSACTIONS_RATE = '100/s';
 
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
@@ -51,6 +51,7 @@ export const workloadShape = z.strictObject({
     return z.NEVER;
   }).optional()
     .describe('Requests per second (/s), minute (/m) or hour (/h) (default: 10/s, or 100/s for transactions)'),
+  ...paceKeys,
   for: duration.refine((ns) => ns > 0, 'expected a positive time, such as 30s').describe('How long requests are sent'),
   timeout: duration.refine((ns) => ns > 0, 'expected a positive time, such as 1s').default(1_000_000_000)
     .describe('How long each request may take (default: 1s)'),
@@ -108,16 +109,17 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const pausesNs = pausedNs(workload.pause && pausesOf(workload.pause));
   const sendsNs = Math.max(workload.for + pausesNs, workload.checkpoints?.at(-1)!.at ?? 0);
   const lastsNs = sendsNs + (workload.slow ?? 0) + retriesNs(workload.retry, workload.timeout);
-  const intervalNs = intervalOf(workload, mistake);
+  const pace = hasOperations(workload) ? undefined : readPace(source, path, workload);
+  const intervalNs = intervalOf(workload, mistake, pace?.gaps);
   if (written.test !== undefined) {
     if (container !== '' || host === 'router') throw mistake(['from'], 'tests run on a host, such as host1');
     return { kind: 'command', host, background: true, expect: {},
       ...testWorkloadOf(source, written, intervalNs, mistake) };
   }
   const file = model.replace(/#\w+$/, '');
-  const { command, check: read, plan } = hasOperations(workload)
+  const { command, check: read, plan } = pace === undefined
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
-    : { command: steadyLoad(workload, mistake), check: undefined, plan: undefined };
+    : { command: steadyLoad(workload, pace, mistake), check: undefined, plan: undefined };
   const check = read?.model ? { ...read, model: { ...read.model, ...importsOf(file, workload.readFile) } } : read;
   const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
@@ -137,7 +139,8 @@ export function visitStep(source: ScenarioSource, path: Path, visit: z.output<ty
   container: string): Omit<CommandStep, 'line' | 'title'> {
   const workload = { ...visit, name: `visit-${String(path.at(-2))}`, rate: '1/s', for: SECOND,
     readFile: source.textOf.bind(source) };
-  const command = `${steadyLoad(workload, (under, problem) => source.error([...path, ...under], problem))} --once`;
+  const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
+  const command = `${steadyLoad(workload, readPace(source, path, workload), mistake)} --once`;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
     label: `visit ${visit.to![0]!}, from ${visit.from}`, background: false, expect: { exit: 0 } };
 }
@@ -178,7 +181,8 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
-    'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format', 'retry'] as const) {
+    'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once', 'id-format', 'retry',
+    'arrivals', 'think'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -187,21 +191,22 @@ function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: 
     command: `load --clients ${singleQuoted(JSON.stringify(plan))}` };
 }
 
-/** The time from one request to the next. */
-function intervalOf(workload: Workload, mistake: Mistake): number {
+/** The mean time from one request to the next. */
+function intervalOf(workload: Workload, mistake: Mistake, gaps?: TimeDistribution): number {
   const { rate = workload.transactions ? TRANSACTIONS_RATE : DEFAULT_RATE, for: lastsNs } = workload;
   const [count, unit] = rate.split('/') as [string, string];
-  const intervalNs = Math.floor(RATE_UNITS[unit]! / Number(count));
+  const intervalNs = gaps ? Math.max(1, meanNsOf(gaps)) : Math.floor(RATE_UNITS[unit]! / Number(count));
   const requests = Math.floor(lastsNs / intervalNs);
   if (requests <= REQUESTS_MAX) return intervalNs;
-  throw mistake([], `${rate} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
+  const pace = gaps ? `gaps of ${writeDuration(intervalNs)}` : rate;
+  throw mistake([], `${pace} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
     REQUESTS_MAX} at most`);
 }
 
 /** The command line of a workload without operations. */
-function steadyLoad(workload: Workload, mistake: Mistake): string {
-  const { to: targets, rate, for: lastsNs, timeout, send, pause, via, slow, 'keep-alive': keepsAlive } = workload;
-  const { checkpoints, clients, retry } = workload;
+function steadyLoad(workload: Workload, pace: Pace, mistake: Mistake): string {
+  const { to: targets, for: lastsNs, timeout, send, pause, via, slow, 'keep-alive': keepsAlive } = workload;
+  const { checkpoints, retry } = workload;
   checkPacing(workload, mistake);
   if (checkpoints && (pause ?? workload.sparse)) throw mistake(['checkpoints'], 'checkpoints replace pause and sparse');
   if (targets === undefined) throw mistake(['to'], 'to is missing');
@@ -228,7 +233,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     if (slow && send === undefined) throw mistake(['slow'], 'over tcp, slow needs a line to send');
   }
   return [
-    `load --json ${clients === undefined ? `--rate ${rate ?? DEFAULT_RATE}` : `--concurrency ${clients}`}`,
+    `load --json ${pace.options}`,
     `--for ${writeDuration(lastsNs)} --timeout ${writeDuration(timeout)}`,
     retry && `--retry ${writeRetry(retry)}`,
     send !== undefined && `--send ${singleQuoted(send)}`,

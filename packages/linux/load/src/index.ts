@@ -25,6 +25,7 @@ export { countText, decoyOf, idOf, writingRequestOf } from './content/markers.js
 export { type LoginRecord, isRateLimited, isTooManyRequests } from './content/new-login.js';
 export { addressesOfItem, itemWith } from './content/pages.js';
 export { contentOf } from './content/traits.js';
+export { writeDrawnTime } from './drawn-times.js';
 export type { ExchangePlan, ExchangeRecord } from './exchange.js';
 export { decodedText } from './http/body-decoder.js';
 export { CookieJar } from './http/cookies.js';

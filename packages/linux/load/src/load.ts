@@ -1,7 +1,8 @@
-// load: requests at a steady rate, whatever becomes of those before, or from a fixed number of clients.
+// load: requests at an even or random pace, whatever becomes of those before, or from a fixed number of clients.
 
 import type { Sys } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime, pausedNs } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation, type RandomStream, SECOND, type SimTime, type TimeDistribution,
+  drawNs, meanNsOf, pausedNs } from '@netreel/sim';
 import type { Checkpoint } from './checkpoints.js';
 import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
@@ -84,12 +85,13 @@ class Load {
   constructor(private readonly sys: Sys, private readonly plan: LoadPlan, private readonly requester: Requester) {}
 
   *run(): Operation<LoadRecord> {
-    const { sys, plan: { target, intervalNs, timeoutNs, slowNs, checkpoints, concurrency, retry } } = this;
+    const { sys, plan: { target, intervalNs, timeoutNs, slowNs, checkpoints, concurrency, retry, arrivals } } = this;
     // What was sent until then is told all the same.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) sys.catchSignal(signal, () => { this.stopped = true; });
     const beganAt = sys.now();
     const course = yield* (concurrency ? this.sendConcurrently(concurrency)
-      : checkpoints ? this.sendAtCheckpoints(checkpoints) : this.sendSteadily(beganAt));
+      : checkpoints ? this.sendAtCheckpoints(checkpoints)
+        : arrivals ? this.sendAtRandom(arrivals, beganAt) : this.sendSteadily(beganAt));
     const { redirect } = this.requester;
     return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests,
       ...(slowNs > 0 && { slowNs }), ...(redirect && { redirect }), ...(retry && { attempts: this.attempts }),
@@ -113,20 +115,52 @@ class Load {
     return { ...((pause ?? thinnedAt) !== undefined && { sentAt: this.sentAt }), ...(thinnedAt && { thinnedAt }) };
   }
 
-  private *sendConcurrently(concurrency: number): Operation<Pick<LoadRecord, 'sentAt' | 'concurrency' | 'stoppedAt'>> {
-    const { sys, sentAt, plan } = this;
-    const until = sys.now() + plan.forNs;
-    for (let count = 0; count < concurrency; count++) this.fork((child) => this.keepBusy(child, until));
-    while (!this.rest.readable() && !this.stopped && sys.now() < until) yield* sys.waitReadable([this.rest], until);
-    const isFull = sentAt.length === REQUESTS_MAX;
-    if (isFull) sys.caveat('limit', `a workload stopped early, after ${REQUESTS_MAX} requests`);
-    const stoppedAt = isFull ? sentAt.at(-1)! : Math.min(sys.now(), until);
-    yield* this.waitForAnswers();
-    return { sentAt, concurrency, stoppedAt };
+  private *sendAtRandom(gaps: TimeDistribution, beganAt: SimTime): Operation<Partial<LoadRecord>> {
+    const { sentAt, plan: { forNs, pause } } = this;
+    const draws = this.drawsFor('arrivals');
+    for (let sinceNs = drawNs(gaps, draws); sinceNs < forNs && !this.isFull; sinceNs += drawNs(gaps, draws)) {
+      const dueAt = beganAt + sinceNs + pausedNs(pause, sinceNs);
+      if (!(yield* this.waitUntil(dueAt))) break;
+      this.begin(dueAt);
+    }
+    const until = beganAt + forNs + pausedNs(pause, forNs - 1);
+    if (!this.isFull) yield* this.waitUntil(until);
+    return { sentAt, isDrawn: true, stoppedAt: yield* this.finish(until) };
   }
 
-  private *keepBusy(sys: Sys, until: SimTime): Operation<void> {
-    while (sys.now() < until && !this.stopped && this.sentAt.length < REQUESTS_MAX) {
+  private *sendConcurrently(concurrency: number): Operation<Partial<LoadRecord>> {
+    const { sys, sentAt, plan: { forNs, think } } = this;
+    const until = sys.now() + forNs;
+    for (let client = 0; client < concurrency; client++) this.fork((child) => this.keepBusy(child, client, until));
+    while (!this.rest.readable() && !this.stopped && sys.now() < until) yield* sys.waitReadable([this.rest], until);
+    const stoppedAt = yield* this.finish(until);
+    return { sentAt, concurrency, stoppedAt, ...(think ? { isDrawn: true, thinkNs: meanNsOf(think) } : {}) };
+  }
+
+  /** Waits for the last answers, and returns when the sending stopped. */
+  private *finish(until: SimTime): Operation<SimTime> {
+    if (this.isFull) this.sys.caveat('limit', `a workload stopped early, after ${REQUESTS_MAX} requests`);
+    const stoppedAt = this.isFull ? this.sentAt.at(-1)! : Math.min(this.sys.now(), until);
+    yield* this.waitForAnswers();
+    return stoppedAt;
+  }
+
+  private get isFull(): boolean {
+    return this.sentAt.length === REQUESTS_MAX;
+  }
+
+  private drawsFor(purpose: string): RandomStream {
+    const { sys, plan: { name } } = this;
+    return name === undefined ? sys.draws : sys.namedDraws(`load/${name}/${purpose}`);
+  }
+
+  private *keepBusy(sys: Sys, client: number, until: SimTime): Operation<void> {
+    const { think } = this.plan;
+    for (;;) {
+      if (think && sys.now() < until) {
+        yield* sys.sleep(Math.min(drawNs(think, this.drawsFor(`think/${client}`)), until - sys.now()));
+      }
+      if (sys.now() >= until || this.stopped || this.isFull) return;
       const place = this.add(sys.now());
       yield* this.one(sys, place);
       if (this.requests[place]! < 0) yield* sys.sleep(FAILURE_PAUSE_NS);

@@ -1,8 +1,9 @@
 // How `load` is called.
 
 import { type HttpAddress, parseAddress, parseOptions } from '@netreel/programs';
-import { HOUR, MINUTE, type Pause, SECOND, parseDuration } from '@netreel/sim';
+import { HOUR, MINUTE, type Pause, SECOND, type TimeDistribution, meanNsOf, parseDuration } from '@netreel/sim';
 import { type Checkpoint, readCheckpoints } from './checkpoints.js';
+import { readDrawnTime } from './drawn-times.js';
 import { type VisitPlan, readVisitPlan } from './http/plan.js';
 import type { ConnectionPlan } from './http/transport.js';
 import { type Retry, readRetry } from './retry.js';
@@ -15,6 +16,12 @@ export interface LoadPlan extends ConnectionPlan {
   readonly forNs: number;
   /** Replaces the rate: so many clients each send a request when their last one has ended. */
   readonly concurrency: number | undefined;
+  /** Of the time between two requests, whose mean is `intervalNs`. Undefined for even requests. */
+  readonly arrivals: TimeDistribution | undefined;
+  /** With `concurrency`: how long a client waits before each request. */
+  readonly think: TimeDistribution | undefined;
+  /** Loads of one name and seed draw the same times. */
+  readonly name: string | undefined;
   readonly retry: Retry | undefined;
   readonly timeoutNs: number;
   readonly pause: readonly Pause[] | undefined;
@@ -40,7 +47,10 @@ export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH]
 Sends requests at a steady rate, and tells how they went.
 
   -r, --rate N/s     How many a second (/m: a minute, /h: an hour); 10/s
+  -A, --arrivals poisson  Send at random moments, as independent users do; even
   -c, --concurrency N  In place of a rate: N clients, which each wait only for their answer
+  -T, --think TIME   With --concurrency: each client waits so long before a request
+  -n, --name NAME    Loads of one name and seed draw the same moments
   -R, --retry N[,WAIT[,FACTOR][,jitter]]  Send a failed request again, up to N times
   -f, --for TIME     How long, such as 30s; 10s
   -t, --timeout TIME How long each may take, with the question for its name; 1s
@@ -61,11 +71,12 @@ export const CONCURRENCY_MAX = 1000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
   'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a', 'describe': 'd',
-  'sparse': 'S', 'checkpoints': 'C', 'quote': 'q', 'concurrency': 'c', 'retry': 'R' };
+  'sparse': 'S', 'checkpoints': 'C', 'quote': 'q', 'concurrency': 'c', 'retry': 'R', 'arrivals': 'A',
+  'think': 'T', 'name': 'n' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1dq', 'rftspvwVaSCcR', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1dq', 'rftspvwVaSCcRATn', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   const words = rest[0]?.startsWith('tcp:') ? rest.slice(1) : [];
@@ -80,8 +91,9 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const timeoutNs = parseDuration(values.get('t') ?? '1s') ?? 0;
   const slowNs = parseDuration(values.get('w') ?? '0s');
   if (forNs === 0 || timeoutNs === 0 || slowNs === undefined) return 'a time is written as 30s or 500ms';
-  const intervalNs = Math.floor(UNITS[rate[2]!]! / Number(rate[1]));
-  const count = Math.max(1, Math.floor(forNs / intervalNs));
+  const pace = readPace(values, Math.floor(UNITS[rate[2]!]! / Number(rate[1])));
+  if (typeof pace === 'string') return pace;
+  const count = Math.max(1, Math.floor(forNs / pace.intervalNs));
   if (count > REQUESTS_MAX) return `${count} requests are more than ${REQUESTS_MAX}`;
   const pause = readPauses(values.get('p') ?? '');
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
@@ -100,10 +112,22 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   if (values.has('V') && visit === undefined) return '--visit takes the plan that a workload of a scenario makes';
   const question = words.length > 0 ? readTurns(words) : readCommandQuestion(values.get('a'));
   if (typeof question === 'string') return question;
-  return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
+  return { target: { ...target, text: rest[0]! }, ...pace, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
     sparse, checkpoints, visit, question, json: flags.has('j'), describesAnswers: flags.has('d'),
     quotesAnswers: flags.has('q'), forNs, concurrency, retry };
+}
+
+function readPace(values: ReadonlyMap<string, string>, ofRateNs: number):
+  Pick<LoadPlan, 'intervalNs' | 'arrivals' | 'think' | 'name'> | string {
+  const think = values.has('T') ? readDrawnTime(values.get('T')!) : undefined;
+  if (values.has('T') && (think === undefined || !values.has('c'))) return '--think takes a time, with --concurrency';
+  const [given = 'even', name] = [values.get('A'), values.get('n')];
+  if (given === 'even') return { intervalNs: ofRateNs, arrivals: undefined, think, name };
+  if (['c', 'S', 'C'].some((key) => values.has(key))) return '--concurrency and --sparse have no --arrivals';
+  const arrivals = given === 'poisson' ? { kind: 'exponential', meanNs: ofRateNs } as const : readDrawnTime(given);
+  if (typeof arrivals !== 'object') return '--arrivals is even or poisson';
+  return { intervalNs: Math.max(1, meanNsOf(arrivals)), arrivals, think, name };
 }
 
 function readPauses(text: string): Pause[] | undefined {

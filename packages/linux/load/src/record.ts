@@ -29,6 +29,10 @@ export interface LoadRecord {
   /** For a fixed number of clients, which sent requests until `stoppedAt`. */
   readonly concurrency?: number;
   readonly stoppedAt?: SimTime;
+  /** Requests came at drawn moments between `beganAt` and `stoppedAt`, so none need lie at either end. */
+  readonly isDrawn?: true;
+  /** How long each of the clients waited before a request, on average. */
+  readonly thinkNs?: number;
   /** With `--retry`: how often each request was sent. */
   readonly attempts?: readonly number[];
   /** When the first request was due that `--sparse` left out. */
@@ -62,7 +66,7 @@ export type Percentile = keyof typeof PERCENTILES;
 export function loadWithin(record: LoadRecord, from: SimTime, until: SimTime): LoadRecord {
   const { sentAt } = record;
   if (sentAt !== undefined) {
-    const [first, end] = [from, until].map((at) => sentAt.filter((each) => each < at).length);
+    const [first, end] = [from, until].map((at) => countBefore(sentAt, at));
     return { ...record, requests: record.requests.slice(first, end), sentAt: sentAt.slice(first, end),
       beganAt: sentAt[first!] ?? from };
   }
@@ -70,6 +74,16 @@ export function loadWithin(record: LoadRecord, from: SimTime, until: SimTime): L
   const first = placeOf(from);
   return { ...record, beganAt: record.beganAt + first * record.intervalNs,
     requests: record.requests.slice(first, placeOf(until)) };
+}
+
+function countBefore(rising: readonly SimTime[], at: SimTime): number {
+  let [count, most] = [0, rising.length];
+  while (count < most) {
+    const middle = (count + most) >>> 1;
+    if (rising[middle]! < at) count = middle + 1;
+    else most = middle;
+  }
+  return count;
 }
 
 export function summarise({ requests, reasons }: LoadRecord): LoadSummary {
@@ -131,7 +145,7 @@ export function describeLoad(record: LoadRecord): string {
   const row = (place: 0 | 1): string => cells.map((cell) =>
     cell[place].padStart(Math.max(cell[0].length, cell[1].length))).join('  ');
   const pace = record.concurrency ? `${record.concurrency} at a time`
-    : `a request every ${writeDuration(record.intervalNs)}`;
+    : `a request every ${writeDuration(record.intervalNs)}${record.isDrawn ? ' on average' : ''}`;
   const lines = [`${record.target}: ${pace}, ${writeDuration(record.timeoutNs)} each`, row(0), row(1)];
   const worst = worstSecond(record);
   if (answered < sent && worst !== undefined) {

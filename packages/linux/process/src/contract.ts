@@ -58,6 +58,8 @@ export interface Sys {
   readonly draws: RandomStream;
   /** Its draws for a native library, whose versions differ in how much they draw. */
   readonly libraryDraws: RandomStream;
+  /** Draws that follow from the seed and this name, whatever the host and the process. */
+  namedDraws(name: string): RandomStream;
   readonly tls: TlsLibrary | undefined;
   /** A private variable of the lab, which must not stand in a command line. */
   privateVariable(name: string): string | undefined;

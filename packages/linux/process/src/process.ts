@@ -159,6 +159,7 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
   get libraryDraws(): RandomStream { return this.world.port.random(`library/${this.pid}/${this.start.netns}`); }
+  namedDraws(name: string): RandomStream { return this.world.port.random(`/${name}/named`); }
   get stdin(): TextSource { return this.start.stdin; }
   get sinks(): Sys['sinks'] { return this.start; }
 

@@ -1,6 +1,6 @@
 // The speed of a host's disk. It writes the data of all containers in turn, and a sync waits for all that came before.
 
-import { type DiskSpeed, type Machine, SECOND, type SimTime } from '@netreel/sim';
+import { type DiskSpeed, type Machine, SECOND, type SimTime, drawNs } from '@netreel/sim';
 
 export class DiskQueue {
   private busyUntil: SimTime = 0;
@@ -15,8 +15,9 @@ export class DiskQueue {
     this.busyUntil = Math.max(this.busyUntil, this.machine.now()) + Math.ceil((sizeBytes * SECOND) / bytesPerSecond);
   }
 
+  /** Each call draws the time of one sync. */
   syncDelayNs(beginsAt: SimTime): number {
-    return Math.max(0, this.busyUntil - beginsAt) + (this.speed.syncNs ?? 0);
+    return Math.max(0, this.busyUntil - beginsAt) + drawNs(this.speed.syncNs ?? 0, this.machine.random('disk-sync'));
   }
 
   powerLost(): void {

@@ -15,6 +15,7 @@ import {
   type Span,
   type Timed,
   byTime,
+  overlapOf,
   unionOf,
   within,
 } from './meter.js';
@@ -81,7 +82,7 @@ export class Requests {
       .sort(byTime);
     const leastNs = this.answers.reduce((least, { at, since }) => Math.min(least, at - since), NEVER);
     const shiftNs = leastNs === NEVER ? 0 : leastNs;
-    const [first, last] = [this.rounds[0]!.at, this.rounds.at(-1)!.at];
+    const [first, last] = [record.isDrawn ? record.beganAt : this.rounds[0]!.at, this.rounds.at(-1)!.at];
     const intervalNs = last > first ? (last - first) / (this.rounds.length - 1) : (rounds ?? record).intervalNs;
     this.sending = { from: first, until: record.stoppedAt ?? last + intervalNs };
     this.active = { from: first + shiftNs, until: this.sending.until + shiftNs };
@@ -151,9 +152,9 @@ export class Requests {
   /** The delay of each request that changes a figure by half, or makes requests fail. */
   private toleranceOf(name: string, span: Span): number {
     if ((WORKLOAD_UNITS[name] ?? 's') === 's') return this.nanosecondsOf(name, span) / 2;
-    const { timeoutNs, concurrency } = this.record;
+    const { timeoutNs, concurrency, thinkNs = 0 } = this.record;
     if (concurrency !== undefined && name !== 'failures' && name !== 'availability') {
-      return this.nanosecondsOf('mean', span) / 2;
+      return (this.nanosecondsOf('mean', span) + thinkNs) / 2;
     }
     if (name === 'sent') return NEVER;
     return name === 'rate' ? Math.min(timeoutNs, (this.active.until - this.active.from) / 4) : timeoutNs;
@@ -168,7 +169,10 @@ export class Requests {
   private take(name: string, span: Span): Reading {
     if (name === 'rate' || name === 'longest-gap') return this.ofAnswers(name, span);
     const requests = within(name === 'availability' ? this.rounds : this.sent, span);
-    if (requests.length === 0) return NONE_SENT;
+    if (requests.length === 0) {
+      const isLull = this.record.isDrawn && overlapOf([this.sending], span).length > 0;
+      return isLull && WORKLOAD_UNITS[name] === '' ? { value: 0 } : NONE_SENT;
+    }
     const latencies = requests.filter(isAnswered).map(({ latencyNs }) => latencyNs!);
     const failures = requests.length - latencies.length;
     if (name === 'sent') return { value: requests.length };

@@ -69,12 +69,13 @@ export const STORAGE_CALLS: CallTable = {
 function sync(thread: Thread, isDataOnly: boolean): Result | Blocking {
   const file = usable(thread, thread.int(0));
   if (!(file instanceof OpenFile)) return 'EINVAL';
-  return file.syncDelayNs === 0 ? file.sync(false, isDataOnly) : syncSlowly(thread, file, isDataOnly);
+  const delayNs = file.syncDelayNs;
+  return delayNs === 0 ? file.sync(false, isDataOnly) : syncSlowly(thread, file, isDataOnly, delayNs);
 }
 
 /** No caught signal interrupts the wait for a disk. */
-function* syncSlowly(thread: Thread, file: OpenFile, isDataOnly: boolean): Blocking {
-  yield* thread.fallBehind('sync', file.syncDelayNs);
+function* syncSlowly(thread: Thread, file: OpenFile, isDataOnly: boolean, delayNs: number): Blocking {
+  yield* thread.fallBehind('sync', delayNs);
   return file.sync(true, isDataOnly);
 }
 

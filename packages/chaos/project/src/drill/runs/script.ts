@@ -71,6 +71,9 @@ export class DrillScript {
     if (this.workloads.some((each) => 'retry' in each || ('clients' in each && !hasOperations(each)))) {
       throw new UserError(EXIT.wrong, 'a drill sends each request once, at a steady rate; remove retry and clients');
     }
+    if (this.workloads.some((each) => 'arrivals' in each && each['arrivals'] !== 'even')) {
+      throw new UserError(EXIT.wrong, 'a drill times outages by even requests; remove arrivals');
+    }
     this.hasSteadyWorkload = !this.workloads.every(hasOperations);
     const isUsed =
       this.after.length > 0
