@@ -49,20 +49,26 @@ const keyTable = (keys: Iterable<readonly [string, string]>): string =>
 
 const EVENT_KEY = /^measure\.NAME\.(from|until)\./;
 
+const DISTRIBUTION_KEY = /^(disk\.sync|service-times\.NAME\.time|workload\.(arrivals|think))\./;
+
+const isOwnKey = ([key]: readonly [string, string]): boolean => !EVENT_KEY.test(key) && !DISTRIBUTION_KEY.test(key);
+
+/** The keys that stand below several others, each once. */
+const keysBelow = (parent: RegExp): Map<string, string> =>
+  new Map(
+    [...keysOf(schema)].filter(([key]) => parent.test(key)).map(([key, text]) => [key.replace(parent, ''), text]),
+  );
+
 export const keyReference = (): string =>
   [
     '## Top level',
-    keyTable([...keysOf(schema)].filter(([key]) => !EVENT_KEY.test(key))),
+    keyTable([...keysOf(schema)].filter(isOwnKey)),
     '## Steps',
-    keyTable(keysOf(schema.definitions.step)),
+    keyTable([...keysOf(schema.definitions.step)].filter(isOwnKey)),
     '## Events of measures',
-    keyTable(
-      new Map(
-        [...keysOf(schema)]
-          .filter(([key]) => EVENT_KEY.test(key))
-          .map(([key, text]) => [key.replace(EVENT_KEY, ''), text]),
-      ),
-    ),
+    keyTable(keysBelow(EVENT_KEY)),
+    '## A distribution',
+    keyTable(keysBelow(DISTRIBUTION_KEY)),
     '## An operation of a workload',
     keyTable(keysOf(schema.definitions.operation)),
   ].join('\n\n');

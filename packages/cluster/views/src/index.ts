@@ -54,6 +54,7 @@ export type { Measurement, Sample, Way } from './measure/measurement.js';
 export { scaleFor, writeNumber, writeQuantity } from './measure/quantity.js';
 export { type FreeWork, FreeWorkLog } from './measure/free-work.js';
 export { type Figures, type Measured, Measuring, spanOfCheck } from './measure/measuring.js';
+export { FORMULA_NAMES, computedUnit } from './measure/computed.js';
 export { METERS, type SourceOf, isMetered } from './measure/meters.js';
 export { STATISTIC_NAMES, statisticNamed } from './measure/statistics.js';
 export { readQuantity, readUnit, rounded } from './measure/units.js';

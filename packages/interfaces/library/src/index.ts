@@ -10,6 +10,7 @@ export { startLab } from './lab.js';
 export type { Host } from './host.js';
 export type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 export type { Lab } from './lab.js';
+export type { TimeDistribution } from './capacity.js';
 export type { LabOptions } from './options.js';
 export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
 export type {

@@ -16,6 +16,7 @@ import {
 import type { LabSpec } from '@netreel/sim';
 import type { Deployment, Step } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
+import { type TimeDistribution, capacityKey } from './capacity.js';
 import { type ComposeOptions, type StackOptions, type SwarmOptions, composeKey } from './compose.js';
 import { type Duration, nanosecondsOf } from './duration.js';
 import type { Images } from './image.js';
@@ -60,6 +61,12 @@ export interface LabOptions {
   readonly computing?: 'free' | 'measured';
   /** The cores of each host, where computing is measured: 2 by default. */
   readonly cores?: number;
+  /** How long a container or service takes for a request, and how many it serves at once: one by default. */
+  readonly serviceTimes?: {
+    readonly [name: string]: Duration | { readonly time: TimeDistribution; readonly workers?: number };
+  };
+  /** How long a sync of each host's disk takes, and how fast it writes, such as `'100MB/s'`. */
+  readonly disk?: { readonly sync?: TimeDistribution; readonly rate?: string };
   /**
    * A Compose project, which is running and healthy when {@link startLab} returns: a file, a folder, a list of files,
    * or settings. Paths count from the working folder.
@@ -147,6 +154,8 @@ const KEYS: ReadonlySet<string> = new Set([
   'interleaving',
   'computing',
   'cores',
+  'serviceTimes',
+  'disk',
   'outside',
   'defaults',
 ]);
@@ -156,13 +165,24 @@ const KEYS: ReadonlySet<string> = new Set([
  * @internal
  */
 export function planLab(options: LabOptions, name: string, environment: NodeJS.ProcessEnv = process.env): PlannedLab {
-  const { within = '10m', underlay, images: given, imageLookup, engine, compose, stack, ...rest } = options;
+  const {
+    within = '10m',
+    underlay,
+    images: given,
+    imageLookup,
+    engine,
+    compose,
+    stack,
+    serviceTimes,
+    ...rest
+  } = options;
   const wrong = Object.keys(options).find((key) => !KEYS.has(key));
   if (wrong !== undefined) {
     throw new UserError(EXIT.wrong, `${wrong}: a lab has no such option; there are ${[...KEYS].join(', ')}`);
   }
   const { chosen, own } = splitImages(given);
   const written = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
+  const samples: Record<string, string> = {};
   const value = {
     hosts: 1,
     ...written,
@@ -170,6 +190,8 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
     seed: seedOf(options, environment),
     ...enginesOf(engine, options.hosts, environment),
     ...(options.outside && { outside: outsideKey(options.outside) }),
+    ...(serviceTimes && { 'service-times': capacityKey('serviceTimes', serviceTimes, samples) }),
+    ...(options.disk && { disk: capacityKey('disk', options.disk, samples) }),
     ...(chosen === undefined ? {} : { images: chosen }),
     ...(imageLookup === undefined ? {} : { 'image-lookup': imageLookup }),
     ...(compose === undefined ? {} : { compose: composeKey(compose) }),
@@ -179,6 +201,7 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
   const hars = Object.fromEntries([...harReaders(value, 'test')].map(([file, read]) => [file, read()]));
   const source = new ScenarioData(value, {
     ...hars,
+    ...samples,
     ...underlayFiles(underlay),
     ...composeFiles(value, resolve('test'), environment),
   });

@@ -37,7 +37,10 @@ export const serviceTimesShape = z.record(
   duration.transform((time) => ({ time, workers: 1 })).or(serviceTime),
 );
 
-export function serviceTimesOf(source: ScenarioSource, given: z.output<typeof serviceTimesShape>): Record<string, ServiceTime> {
+export function serviceTimesOf(
+  source: ScenarioSource,
+  given: z.output<typeof serviceTimesShape>,
+): Record<string, ServiceTime> {
   return Object.fromEntries(
     Object.entries(given).map(([name, { time, workers }]) => [
       name,
@@ -46,10 +49,10 @@ export function serviceTimesOf(source: ScenarioSource, given: z.output<typeof se
   );
 }
 
-export function diskOf(source: ScenarioSource, { unsynced, sync, rate }: z.output<typeof diskShape> = {}): Pick<
-  LabSpec,
-  'unsynced' | 'diskSpeed'
-> {
+export function diskOf(
+  source: ScenarioSource,
+  { unsynced, sync, rate }: z.output<typeof diskShape> = {},
+): Pick<LabSpec, 'unsynced' | 'diskSpeed'> {
   const syncNs = sync && readDistribution(source, ['disk', 'sync'], sync);
   const diskSpeed = withoutUndefined({ syncNs, bytesPerSecond: rate });
   return { ...(unsynced && { unsynced }), ...((sync ?? rate) !== undefined && { diskSpeed }) };

@@ -23,7 +23,8 @@ export const paceKeys = {
 /** These keys time the requests themselves. */
 const OWN_TIMING = ['clients', 'sparse', 'checkpoints', 'test'] as const;
 
-interface Written extends z.output<z.ZodObject<typeof paceKeys>>, Partial<Record<(typeof OWN_TIMING)[number], unknown>> {
+interface Written
+  extends z.output<z.ZodObject<typeof paceKeys>>, Partial<Record<(typeof OWN_TIMING)[number], unknown>> {
   readonly name: string;
   readonly rate?: string | undefined;
   readonly clients?: number | undefined;
@@ -53,7 +54,8 @@ export function readPace(source: ScenarioSource, path: Path, workload: Written):
   }
   if (arrivals === 'even') return { options: steady };
   if (arrivals === 'poisson') return { options: `${steady} --name ${name} --arrivals poisson` };
-  if (rate !== undefined) throw source.error([...path, 'rate'], 'a distribution of arrivals sets the rate; remove rate');
+  if (rate !== undefined)
+    throw source.error([...path, 'rate'], 'a distribution of arrivals sets the rate; remove rate');
   const gaps = readDistribution(source, [...path, 'arrivals'], arrivals);
   return { options: `--name ${name} --arrivals ${singleQuoted(writeDrawnTime(gaps))}`, gaps };
 }

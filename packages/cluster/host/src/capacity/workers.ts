@@ -35,7 +35,9 @@ export class Workers {
     const now = this.machine.now();
     const beginsAt = Math.max(now, endsAt.length < workers ? 0 : endsAt.shift()!);
     const until = beginsAt + drawNs(timeNs, this.machine.random(`${replica}/service-time`));
-    endsAt.splice(endsAt.findLastIndex((at) => at <= until) + 1, 0, until);
+    let place = endsAt.length;
+    while (place > 0 && endsAt[place - 1]! > until) place--;
+    endsAt.splice(place, 0, until);
     return until - now;
   }
 

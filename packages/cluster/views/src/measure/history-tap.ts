@@ -12,8 +12,8 @@ export type EventName = keyof Tables;
 export type EventNamed<Name extends EventName> = RecordNamed<Tables, Name>;
 type Listener<Body = AnyRecord> = (record: { readonly at: SimTime; readonly body: Body }, node: number) => void;
 
-/** `stream` tells the containers and their outputs apart. */
-export type LineListener = (line: string, at: SimTime, stream: string) => void;
+/** `stream` tells the containers and their outputs apart. `container` is an id. */
+export type LineListener = (line: string, at: SimTime, stream: string, container: string) => void;
 
 /** A longer line is passed on in pieces. */
 const LINE_LENGTH_MAX = 1_048_576;
@@ -47,34 +47,34 @@ export class HistoryTap {
     for (const flush of this.flushes.splice(0)) flush();
   }
 
-  /** A test of whether the container with an id has this name. */
-  containerNamed(name: string): (id: string) => boolean {
+  /** A test of whether the container with an id has one of these names. A final `*` stands for any ending. */
+  containerNamed(...wanted: readonly string[]): (id: string) => boolean {
     const names = (this.names ??= this.followNames());
-    return (id) => names.get(id)?.has(name) === true;
+    return (id) => wanted.some((name) => isAmong(name, names.get(id)));
   }
 
   /** Needs an earlier call of `containerNamed`. */
   hasContainer(name: string): boolean {
-    return [...this.names!.values()].some((names) => names.has(name));
+    return [...this.names!.values()].some((names) => isAmong(name, names));
   }
 
   /**
-   * The log of the containers with this name, or of all. A line has the time of its last piece. The returned function
+   * The log of the containers with these names, or of all. A line has the time of its last piece. The returned function
    * tells whether a search of the listener was given up, after which it gets no more lines.
    */
-  onLine(name: string | undefined, search: LineListener): () => Missing | undefined {
+  onLine(names: readonly string[] | undefined, search: LineListener): () => Missing | undefined {
     let givenUp: Missing | undefined;
-    const listener: LineListener = (line, at, stream) => {
+    const listener: LineListener = (...line) => {
       givenUp ??= unlessGivenUp(
-        () => void search(line, at, stream),
+        () => void search(...line),
         (missing) => ({ missing }),
       );
     };
-    const isWanted = name === undefined ? () => true : this.containerNamed(name);
-    const unfinished = new Map<string, { readonly text: string; readonly at: SimTime }>();
+    const isWanted = names === undefined ? () => true : this.containerNamed(...names);
+    const unfinished = new Map<string, { readonly text: string; readonly at: SimTime; readonly id: string }>();
     const flush = (container = ''): void => {
-      for (const [stream, { text, at }] of unfinished) {
-        if (stream.startsWith(container) && unfinished.delete(stream)) listener(plainText(text), at, stream);
+      for (const [stream, { text, at, id }] of unfinished) {
+        if (stream.startsWith(container) && unfinished.delete(stream)) listener(plainText(text), at, stream, id);
       }
     };
     this.flushes.push(flush);
@@ -86,8 +86,8 @@ export class HistoryTap {
       lines[0] = (unfinished.get(stream)?.text ?? '') + lines[0]!;
       const text = lines.at(-1)!.length > LINE_LENGTH_MAX ? '' : lines.pop()!;
       if (text === '') unfinished.delete(stream);
-      else unfinished.set(stream, { text, at });
-      for (const line of lines) listener(plainText(line), at, stream);
+      else unfinished.set(stream, { text, at, id: output.container });
+      for (const line of lines) listener(plainText(line), at, stream, output.container);
     });
     return () => givenUp;
   }
@@ -105,6 +105,13 @@ export class HistoryTap {
     this.on('ContainerRenamed', add);
     return names;
   }
+}
+
+function isAmong(wanted: string, names: ReadonlySet<string> | undefined): boolean {
+  if (names === undefined) return false;
+  if (!wanted.endsWith('*')) return names.has(wanted);
+  // `node*` must not stand for all containers of the host node1.
+  return [...names].some((name) => name.startsWith(wanted.slice(0, -1)) && name.includes('/') === wanted.includes('/'));
 }
 
 /** Without a terminal's colours, and its carriage returns at the ends of lines. */

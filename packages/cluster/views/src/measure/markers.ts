@@ -4,10 +4,11 @@ import { ruleOf } from '@netreel/host';
 import { type SimTime, formatTime } from '@netreel/sim';
 import type { Marker } from '@netreel/world';
 import type { EventName, EventNamed, HistoryTap } from './history-tap.js';
+import { Members } from './members.js';
 import { type EndedRun, type Missing, type Span, type Timed, byTime } from './meter.js';
 
 /** An answer counts only if its request, due at `since`, lies in the span too. */
-type Occurrence = Timed & { readonly since?: SimTime };
+type Occurrence = Timed & { readonly since?: SimTime; readonly container?: string };
 type Occurrences = (run: EndedRun) => readonly Occurrence[] | Missing;
 
 export type MarkerFinder = (run: EndedRun, span: Span) => Timed | Missing;
@@ -16,14 +17,16 @@ export type MarkerFinder = (run: EndedRun, span: Span) => Timed | Missing;
 export function watchMarker(marker: Marker, tap: HistoryTap): MarkerFinder {
   if (marker.kind === 'time') return (_, { from, until }) => ({ at: Math.min(Math.max(marker.at, from), until) });
   const occurrences = watch(marker, tap);
+  const members = marker.kind === 'log' && marker.by ? new Members(tap, marker.containers!, marker.by) : undefined;
   return (run, { from, until }) => {
     const all = occurrences(run);
     if ('missing' in all) return all;
-    const [first] = all.filter(({ at, since = at }) => since >= from && at <= until).sort(byTime);
+    const inSpan = all.filter(({ at, since = at }) => since >= from && at <= until).sort(byTime);
+    const first = members ? members.completion(inSpan, { from, until }) : inSpan[0];
     const written = `{ ${marker.kind}: ${marker.kind === 'log' ? marker.text.source : marker.name} }`;
-    if (first !== undefined) return first;
+    if (typeof first === 'object') return first;
     const requests = marker.kind === 'success' ? run.requestsOf(marker.name) : undefined;
-    const why = requests === undefined || 'missing' in requests ? undefined : requests.failureIn({ from, until });
+    const why = requests === undefined || 'missing' in requests ? first : requests.failureIn({ from, until });
     return {
       missing: `${written} did not occur from ${formatTime(from)} to ${formatTime(until)}${why ? `; ${why}` : ''}`,
     };
@@ -35,9 +38,11 @@ function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occu
   const note = <Name extends EventName>(type: Name, isIt: (body: EventNamed<Name>) => boolean): void =>
     tap.on(type, ({ body, at }) => isIt(body) && found.push({ at }));
   const ofContainer =
-    (name: string | undefined): Occurrences =>
-    () =>
-      name === undefined || tap.hasContainer(name) ? found : noContainer(name);
+    (...names: readonly string[]): Occurrences =>
+    () => {
+      const unknown = names.find((name) => !tap.hasContainer(name));
+      return unknown === undefined ? found : noContainer(unknown);
+    };
   switch (marker.kind) {
     case 'fault':
     case 'lifted': {
@@ -65,8 +70,10 @@ function watch(marker: Exclude<Marker, { kind: 'time' }>, tap: HistoryTap): Occu
       return ofContainer(marker.name);
     }
     case 'log': {
-      const givenUp = tap.onLine(marker.container, (line, at) => marker.text.matches(line) && found.push({ at }));
-      return (run) => givenUp() ?? ofContainer(marker.container)(run);
+      const givenUp = tap.onLine(marker.containers, (line, at, _, container) => {
+        if (marker.text.matches(line)) found.push({ at, container });
+      });
+      return (run) => givenUp() ?? ofContainer(...(marker.containers ?? []))(run);
     }
     case 'success':
     case 'failure':

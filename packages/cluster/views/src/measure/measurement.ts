@@ -19,6 +19,13 @@ export interface Measurement {
   readonly leftOut?: number;
   /** The number of all requests in the measure's time, if some are left out. */
   readonly outOf?: number;
+  /** The title of a plot that it shares with other measures. */
+  readonly plot?: string;
+  /** Of the numbers in an output behind a statistic: up to 101, each with the percentage that is no greater. */
+  readonly distribution?: {
+    readonly count: number;
+    readonly shares: readonly (readonly [value: number, percent: number])[];
+  };
 }
 
 /** What every run reports of each workload that came to its end. */

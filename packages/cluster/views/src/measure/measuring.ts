@@ -21,6 +21,7 @@ import { NetworkTap } from './network.js';
 import { PullLog } from './pulls.js';
 import { Requests } from './requests.js';
 import { skippedLinkCaveats } from './skipped-links.js';
+import { sharesOf } from './statistics.js';
 import { rounded } from './units.js';
 import { arpCaveats, unmeantWays } from './unmeant-ways.js';
 
@@ -40,6 +41,7 @@ export interface Measured {
 
 type Taken = Measurement & { readonly exposure?: Exposure | undefined; readonly periods?: readonly Span[] };
 
+const DISTRIBUTION_STEPS = 100;
 const SAMPLES_MAX = 10_000;
 const TOO_MANY: Missing = { missing: `a series has at most ${SAMPLES_MAX} values; choose a longer interval by every` };
 
@@ -92,8 +94,13 @@ export class Measuring {
       if (!read.has(key)) read.set(key, Requests.read(outputs.get(name) ?? '', operation));
       return read.get(key)!;
     };
-    const run = { results, endsAt: Math.min(endsAt, endOfSteps(this.scenario, results)), mask, requestsOf };
-    const taken = this.watched.map((take) => take(run));
+    const measured = new Map<string, Taken>();
+    const run = { results, endsAt: Math.min(endsAt, endOfSteps(this.scenario, results)), mask, measured, requestsOf };
+    for (const take of this.watched) {
+      const found = take(run);
+      measured.set(found.name, found);
+    }
+    const taken = [...measured.values()];
     const measures = taken.map(({ exposure: _exposure, periods: _periods, ...measurement }) => measurement);
     const ended = [...outputs.keys()].flatMap((name) => {
       const requests = requestsOf(name);
@@ -141,8 +148,8 @@ export class Measuring {
 }
 
 function watchMeasure(measure: Measure, tap: HistoryTap, network: NetworkTap): (run: EndedRun) => Taken {
-  const { name, label, unit, everyNs } = measure;
-  const names = { name, ...(label !== undefined && { label }) };
+  const { name, label, plot, unit, everyNs } = measure;
+  const names = { name, ...(label !== undefined && { label }), ...(plot !== undefined && { plot }) };
   const meter = meterKindOf(measure).meterOf(measure.source, { history: tap, network }, everyNs);
   const spanIn = watchSpan(measure, tap);
   return (run) => {
@@ -155,10 +162,15 @@ function watchMeasure(measure: Measure, tap: HistoryTap, network: NetworkTap): (
     const exposure = isRead ? readout.exposure?.(span) : undefined;
     const periods = isRead ? periodsOf(measure, readout, span) : [];
     const head = { ...names, unit: readout.unit ?? unit, exposure, periods };
-    if ('value' in reading) return { ...head, ...reading, value: rounded(reading.value) };
+    if (isRead && 'value' in reading) {
+      return { ...head, ...reading, value: rounded(reading.value), ...distributionOf(readout.numbers?.(span)) };
+    }
     return { ...head, ...('series' in reading && reading.series.length > SAMPLES_MAX ? TOO_MANY : reading) };
   };
 }
+
+const distributionOf = (numbers: readonly number[] = []): Pick<Measurement, 'distribution'> =>
+  numbers.length < 2 ? {} : { distribution: { count: numbers.length, shares: sharesOf(numbers, DISTRIBUTION_STEPS) } };
 
 /** The time on which a figure depends. A count of a whole run's traffic depends on none. */
 function periodsOf(measure: Measure, readout: Readout, span: Span): readonly Span[] {

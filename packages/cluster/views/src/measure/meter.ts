@@ -3,7 +3,7 @@
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { HistoryTap } from './history-tap.js';
-import type { Sample } from './measurement.js';
+import type { Measurement, Sample } from './measurement.js';
 import type { NetworkTap } from './network.js';
 import type { Requests } from './requests.js';
 
@@ -46,6 +46,8 @@ export interface EndedRun {
   readonly endsAt: SimTime;
   /** Hides the scenario's secrets in a text. */
   readonly mask: (text: string) => string;
+  /** What the earlier measures have found, by their names. */
+  readonly measured: ReadonlyMap<string, Measurement>;
   requestsOf(workload: string, operation?: string): Requests | Missing;
 }
 
@@ -56,6 +58,8 @@ export interface Readout {
   /** The time that has data, if that is not the whole run. The intervals of a series begin with it. */
   readonly extent?: Span;
   read(span: Span): Reading;
+  /** The numbers behind a statistic, for a plot of their distribution. */
+  numbers?(span: Span): readonly number[];
   /** Absent for a figure that does not depend on the programs' speed. */
   exposure?(span: Span): Exposure | undefined;
   /** The times in which an image pull or ARP can change the figure. By default, the part of `span` that has data. */

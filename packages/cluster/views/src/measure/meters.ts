@@ -2,6 +2,7 @@
 
 import { SECOND } from '@netreel/sim';
 import type { Measure } from '@netreel/world';
+import { computed } from './computed.js';
 import { type MeterKind, exposureOf } from './meter.js';
 import { network, tcp } from './network.js';
 import { output } from './output.js';
@@ -16,7 +17,7 @@ const duration: MeterKind<object> = {
   }),
 };
 
-export const METERS = { workload, output, network, tcp, duration };
+export const METERS = { workload, output, network, tcp, computed, duration };
 
 export type SourceKind = keyof typeof METERS;
 

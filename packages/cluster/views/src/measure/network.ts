@@ -19,7 +19,7 @@ import { WayLog } from './ways.js';
 
 export interface NetworkSource {
   readonly place: TrafficPlace;
-  readonly take: TrafficQuantity | 'rate';
+  readonly take: TrafficQuantity | 'rate' | 'mean-queue';
 }
 
 export interface TcpSource {
@@ -28,11 +28,12 @@ export interface TcpSource {
 }
 
 const NETWORK_UNITS: Readonly<Record<NetworkSource['take'], string>> = {
-  bytes: 'B',
-  packets: '',
-  rate: 'bit/s',
-  drops: '',
-  queue: '',
+  'bytes': 'B',
+  'packets': '',
+  'rate': 'bit/s',
+  'drops': '',
+  'queue': '',
+  'mean-queue': '',
 };
 
 const TCP_UNITS: Readonly<Record<TcpSource['take'], string>> = {
@@ -48,7 +49,7 @@ export const network = {
   units: NETWORK_UNITS,
   meterOf: (source, taps, everyNs) => taps.network.meter(source, everyNs),
   watchesNodes: true,
-  isTimeless: ({ take }) => take !== 'rate',
+  isTimeless: ({ take }) => take !== 'rate' && take !== 'mean-queue',
 } satisfies MeterKind<NetworkSource>;
 
 export const tcp = {
@@ -98,11 +99,13 @@ export class NetworkTap {
   }
 
   meter({ place, take }: NetworkSource, everyNs = Infinity): Meter {
-    const log = new TrafficLog(take === 'rate' ? 'bytes' : take, () => this.world!.until);
+    const quantity = take === 'rate' ? 'bytes' : take === 'mean-queue' ? 'queue' : take;
+    const log = new TrafficLog(quantity, () => this.world!.until);
     this.metered.push({ kind: 'traffic', place, sink: log });
     const read = (span: Span): Reading => {
       const spanNs = span.until - span.from;
       if (Math.min(spanNs, everyNs) < GRAINS_MIN * log.grainNs) return tooShort(GRAINS_MIN * log.grainNs);
+      if (take === 'mean-queue') return { value: log.meanIn(span) };
       if (take === 'queue') return { value: log.peakIn(span) };
       return { value: take === 'rate' ? (8 * log.sumIn(span) * SECOND) / spanNs : log.sumIn(span) };
     };

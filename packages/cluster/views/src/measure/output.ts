@@ -71,7 +71,7 @@ function outputMeter(source: OutputSource, isSeries: boolean, tap: HistoryTap): 
     if (isNamed(body.id)) life.from = Math.min(life.from, at);
   });
   const logEnd = new LogEnd();
-  const givenUp = tap.onLine(of.container, (line, at, stream) => {
+  const givenUp = tap.onLine([of.container], (line, at, stream) => {
     if (matches.length === 0) logEnd.add(line, stream);
     if (!finders.has(stream)) finders.set(stream, newFinder());
     for (const text of finders.get(stream)!(line)) {
@@ -151,7 +151,14 @@ function readoutOf(
   const exposure: Readout['exposure'] = (span) =>
     unit === 'B' || unit === '%' ? undefined : exposureOf(overlapOf(spans, span));
   const periods: Readout['periods'] = (span) => exposure(span)?.periods ?? [];
-  return { unit, exposure, periods, read: (span) => readingOf(within(numbers, span), take, where) };
+  const isOfDistribution = take !== undefined && !['first', 'last', 'sum'].includes(take);
+  return {
+    unit,
+    exposure,
+    periods,
+    read: (span) => readingOf(within(numbers, span), take, where),
+    numbers: (span) => (isOfDistribution ? within(numbers, span).map(({ value }) => value) : []),
+  };
 }
 
 function readingOf(numbers: readonly (Quantity & Timed)[], take: string | undefined, where: string): Reading {

@@ -151,6 +151,8 @@ export class Requests {
 
   /** The delay of each request that changes a figure by half, or makes requests fail. */
   private toleranceOf(name: string, span: Span): number {
+    // Work that delays all requests alike leaves their deviation as it is.
+    if (name === 'deviation') return this.nanosecondsOf('mean', span) / 2;
     if ((WORKLOAD_UNITS[name] ?? 's') === 's') return this.nanosecondsOf(name, span) / 2;
     const { timeoutNs, concurrency, thinkNs = 0 } = this.record;
     if (concurrency !== undefined && name !== 'failures' && name !== 'availability') {

@@ -1,8 +1,20 @@
 // The statistics that `take` can name.
 
+import { squareRoot } from '@netreel/sim';
+import type { Sample } from './measurement.js';
+
 type Statistic = (values: readonly number[]) => number;
 
 const sum: Statistic = (values) => values.reduce((a, b) => a + b);
+
+const mean: Statistic = (values) => sum(values) / values.length;
+
+/** The standard deviation of the values themselves, as ping's mdev is. Equal values give exactly 0. */
+const deviation: Statistic = (values) => {
+  const offsets = values.map((value) => value - values[0]!);
+  const centre = mean(offsets);
+  return squareRoot(mean(offsets.map((offset) => (offset - centre) * (offset - centre))));
+};
 
 /** By the nearest rank, so the result is one of the values. Integers keep the rank free of rounding errors. */
 const percentile =
@@ -12,7 +24,8 @@ const percentile =
 
 const STATISTICS: ReadonlyMap<string, Statistic> = new Map([
   ['median', percentile(50)],
-  ['mean', (values) => sum(values) / values.length],
+  ['mean', mean],
+  ['deviation', deviation],
   ['min', percentile(0)],
   ['max', percentile(100)],
   ['sum', sum],
@@ -25,3 +38,14 @@ export const STATISTIC_NAMES = ['p50', 'p99.9', ...STATISTICS.keys()];
 /** Undefined for an unknown name. A statistic needs at least one value. */
 export const statisticNamed = (name: string): Statistic | undefined =>
   /^p(\d\d?(\.\d{1,3})?|100)$/.test(name) ? percentile(Number(name.slice(1))) : STATISTICS.get(name);
+
+/** The values at so many even steps of rank, each with the percentage of values that are no greater. */
+export function sharesOf(values: readonly number[], steps: number): Sample[] {
+  const sorted = Float64Array.from(values).sort();
+  const shares = new Map<number, number>();
+  for (let step = 0; step <= steps && sorted.length > 0; step++) {
+    const rank = Math.max(1, Math.ceil((step * sorted.length) / steps));
+    shares.set(sorted[rank - 1]!, (100 * rank) / sorted.length);
+  }
+  return [...shares];
+}

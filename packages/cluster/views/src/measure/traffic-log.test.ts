@@ -1,7 +1,7 @@
 import { TcpLog } from './tcp-log.js';
 import { TrafficLog } from './traffic-log.js';
 
-it('a full log gets coarser, and keeps its sum and a short peak', () => {
+it('a full log gets coarser, and keeps its sum, its mean and a short peak', () => {
   let now = 0;
   const log = new TrafficLog('queue', () => now);
   for (; now < 3e9; now += 100_000) {
@@ -14,6 +14,8 @@ it('a full log gets coarser, and keeps its sum and a short peak', () => {
   expect(log.grainNs).toBeGreaterThan(50);
   expect([log.peakIn({ from: 0, until: 2e9 }), log.peakIn({ from: 2e9, until: 3e9 })]).toEqual([7, 1]);
   expect(log.peakIn({ from: 4e9, until: 5e9 })).toBe(2);
+  expect(log.meanIn({ from: 2e9, until: 3e9 })).toBeCloseTo(50 / 100_000, 6);
+  expect(log.meanIn({ from: 2e9, until: 4e9 })).toBeCloseTo(1, 3);
   expect(log.sumIn({ from: 0, until: 4e9 })).toBe(2);
 });
 

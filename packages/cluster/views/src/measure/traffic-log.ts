@@ -12,6 +12,8 @@ interface Change extends Timed {
 interface Level extends Timed {
   total: number;
   peak: number;
+  /** The sum of each change times its time. The area under the total up to a time t is t × total - moment. */
+  moment: number;
 }
 
 const LEVELS_MAX = 50_000;
@@ -24,6 +26,7 @@ export class ChangeLog {
   /** In order of time, and before all pending changes. */
   private levels: Level[] = [];
   private total = 0;
+  private moment = 0;
   private pending: Change[] = [];
   private pendingMax = CHANGES_A_BATCH;
 
@@ -47,6 +50,16 @@ export class ChangeLog {
     return within(this.levels, span).reduce((most, { peak }) => Math.max(most, peak), this.totalBefore(span.from));
   }
 
+  /** Of the total, weighted by time. */
+  meanIn({ from, until }: Span): number {
+    return Math.max(0, this.areaBefore(until) - this.areaBefore(from)) / (until - from);
+  }
+
+  private areaBefore(at: SimTime): number {
+    const { total = 0, moment = 0 } = this.levels[countBefore(this.levels, at) - 1] ?? {};
+    return at * total - moment;
+  }
+
   private totalBefore(at: SimTime): number {
     return this.levels[countBefore(this.levels, at) - 1]?.total ?? 0;
   }
@@ -58,22 +71,24 @@ export class ChangeLog {
     this.pendingMax = 2 * this.pending.length + CHANGES_A_BATCH;
     for (const { at, amount } of sorted) {
       this.total += amount;
-      this.append(at, this.total, this.total);
+      this.moment += at * amount;
+      this.append(at, this.total, this.total, this.moment);
     }
     while (this.levels.length > LEVELS_MAX) {
       const finer = this.levels;
       this.levels = [];
       this.grainNs = Math.max(FIRST_GRAIN_NS, 2 * this.grainNs);
-      for (const { at, total, peak } of finer) this.append(at, total, peak);
+      for (const { at, total, peak, moment } of finer) this.append(at, total, peak, moment);
     }
   }
 
-  private append(at: SimTime, total: number, peak: number): void {
+  private append(at: SimTime, total: number, peak: number, moment: number): void {
     const last = this.levels.at(-1);
     if (last === undefined || Math.floor(last.at / this.grainNs) !== Math.floor(at / this.grainNs)) {
-      this.levels.push({ at, total, peak });
+      this.levels.push({ at, total, peak, moment });
     } else {
       last.total = total;
+      last.moment = moment;
       last.peak = Math.max(last.peak, peak);
     }
   }

@@ -3,6 +3,7 @@
 import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { Sample, WorkloadFigures } from './measurement.js';
 import { Requests } from './requests.js';
+import { sharesOf } from './statistics.js';
 
 /** Null for an interval without a value. */
 type Values = readonly (number | null)[];
@@ -52,7 +53,10 @@ export function workloadSeries(name: string, output: string): WorkloadSeries | u
     p99: values('p99'),
     rate: starts.map((start) => take('rate', start + lagNs, start + lagNs + intervalNs)),
     failures: values('failures'),
-    distribution: distributionOf(sent.flatMap(({ latencyNs }) => latencyNs ?? [])),
+    distribution: sharesOf(
+      sent.flatMap(({ latencyNs }) => (latencyNs === undefined ? [] : latencyNs / SECOND)),
+      RANKS_MAX,
+    ),
   };
 }
 
@@ -63,14 +67,4 @@ function intervalFor(spanNs: number, requests: number): number {
   const roundNs = INTERVALS_MS.map((ms) => ms * MILLISECOND).find((ns) => ns >= leastNs) ?? Math.ceil(leastNs);
   // A steady workload gets a multiple of its own interval, or its rate would seem to vary.
   return Number.isInteger(gapNs) && gapNs > 0 ? Math.round(roundNs / gapNs) * gapNs : roundNs;
-}
-
-function distributionOf(latenciesNs: readonly number[]): Sample[] {
-  const sorted = Float64Array.from(latenciesNs).sort();
-  const shares = new Map<number, number>();
-  for (let step = 0; step <= RANKS_MAX && sorted.length > 0; step++) {
-    const rank = Math.max(1, Math.ceil((step * sorted.length) / RANKS_MAX));
-    shares.set(sorted[rank - 1]! / SECOND, (100 * rank) / sorted.length);
-  }
-  return [...shares];
 }

@@ -22,7 +22,16 @@ export type Marker =
   | { readonly kind: 'started' | 'died' | 'healthy' | 'unhealthy'; readonly name: string }
   | { readonly kind: 'success' | 'failure'; readonly name: string }
   | ({ readonly kind: 'step' | 'ended' | 'phase' } & StepChoice)
-  | { readonly kind: 'log'; readonly text: TextMatch; readonly container: string | undefined };
+  | LogMarker;
+
+interface LogMarker {
+  readonly kind: 'log';
+  readonly text: TextMatch;
+  /** Undefined for all. */
+  readonly containers: readonly string[] | undefined;
+  /** How many of them must have logged the text. Undefined for the first line of any. */
+  readonly by: { readonly count: number } | { readonly sharePpm: number } | undefined;
+}
 
 /** What is measured. The meter of its `kind`, in the package `views`, declares its other members. */
 export interface MeasureSource {
@@ -32,6 +41,8 @@ export interface MeasureSource {
 export interface Measure {
   readonly name: string;
   readonly label?: string;
+  /** The title of a plot that it shares with other measures. */
+  readonly plot?: string;
   readonly source: MeasureSource;
   /** Empty for a count, and where the output names the unit. */
   readonly unit: string;

@@ -9,19 +9,11 @@ import { cell, htmlTable, measurementCell } from './html-table.js';
 import { escaped } from './markup.js';
 import { labelOfMeasure } from './measure-notes.js';
 import { figures } from './plot/figures.js';
-import {
-  type Band,
-  type Line,
-  type Plot,
-  type Point,
-  SHARE_AXIS,
-  TIME_AXIS,
-  latencyAxis,
-  thinned,
-} from './plot/plot.js';
+import { type Band, type Line, type Plot, type Point, SHARE_AXIS, TIME_AXIS, latencyAxis } from './plot/plot.js';
 import type { PlottedResult } from './steps.js';
 import { csvText, seriesCsv } from './sweep/csv.js';
 import { footnotes, noteTexts } from './sweep/notes.js';
+import { measurePlots } from './sweep/plots.js';
 import { type SweepRow, rowOfOutcome } from './sweep/results.js';
 import { waySection } from './way-lines.js';
 
@@ -60,16 +52,8 @@ async function measureSection(row: SweepRow, faults: readonly Band[]): Promise<s
     ['measure', 'value'],
     measures.map((each) => [cell(labelOfMeasure(each)), measurementCell(each)]),
   );
-  const plots = measures.flatMap(({ name, label = name, unit, series = [] }) =>
-    series.length === 0
-      ? []
-      : {
-          title: `${label} over time`,
-          y: { label, unit },
-          notes: footnotes([[row]], name).notes,
-          csv: seriesCsv([row], name),
-          ...overTime([{ name: '', shape: 'steps', points: thinned(series) }], faults),
-        },
+  const plots = measurePlots(row).map((plot) =>
+    plot.x === TIME_AXIS ? { ...plot, ...overTime(plot.lines, faults) } : plot,
   );
   return `<section><h2>Measures</h2>${table}${await figures(plots)}</section>`;
 }
@@ -154,11 +138,11 @@ function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly B
   ];
 }
 
-/** The axis spans the first line, in whole seconds. */
+/** The axis spans the lines, in whole seconds. */
 function overTime(lines: readonly Line[], faults: readonly Band[]): Pick<Plot, 'x' | 'lines' | 'faults'> {
-  const { points } = lines[0]!;
-  const start = Math.floor(points[0]![0]);
-  const end = Math.max(start + 1, Math.ceil(points.at(-1)![0]));
+  const times = lines.flatMap(({ points }) => points.map(([at]) => at));
+  const start = Math.floor(Math.min(...times));
+  const end = Math.max(start + 1, Math.ceil(Math.max(...times)));
   return {
     lines,
     x: { ...TIME_AXIS, range: [start, end] },

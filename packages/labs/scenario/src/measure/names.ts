@@ -1,12 +1,15 @@
-// Looks up the workloads, steps, phases and faults that a measure names.
+// Looks up the workloads, steps, phases, faults and other measures that a measure names.
 
 import type { UserError } from '@netreel/errors';
-import type { Marker, Scenario, Step, StepChoice } from '@netreel/world';
+import type { SourceOf } from '@netreel/views';
+import type { Marker, Measure, Scenario, Step, StepChoice } from '@netreel/world';
 import type { Path } from '../checked.js';
 import { choices, didYouMean } from '../similar.js';
 import type { MeasureShape } from './shape.js';
 
 export type MeasuredScenario = Pick<Scenario, 'lab' | 'steps' | 'meanwhile'>;
+
+type Sourced = Pick<Measure, 'source' | 'unit' | 'everyNs'>;
 
 /** The names that a step has, by what is looked for. */
 const NAMES_OF = {
@@ -24,6 +27,7 @@ export class MeasureNames {
     readonly scenario: MeasuredScenario,
     readonly mistake: (path: Path, problem: string) => UserError,
     private readonly isRecorded: boolean,
+    readonly earlier: readonly Measure[],
   ) {
     this.steps = [...scenario.steps, ...(scenario.meanwhile ?? [])];
   }
@@ -39,15 +43,45 @@ export class MeasureNames {
     throw this.mistake(path, problem + didYouMean(name, known));
   }
 
+  measure(name: string, path: Path): Measure {
+    const found = this.earlier.find((each) => each.name === name);
+    if (found !== undefined) return found;
+    const known = this.earlier.map((each) => each.name);
+    throw this.mistake(path, `no measure ${JSON.stringify(name)} stands above this one${didYouMean(name, known)}`);
+  }
+
+  /** The measure and all from which it is computed. */
+  originsOf(measure: Sourced): Sourced[] {
+    const origins = new Set([measure]);
+    for (const each of origins) {
+      const source = each.source as SourceOf;
+      if (source.kind === 'computed') for (const name of source.of) origins.add(this.measure(name, []));
+    }
+    return [...origins];
+  }
+
+  /** Whether only an output will tell the measure's unit. */
+  isUnitOpen(measure: Sourced): boolean {
+    return this.originsOf(measure).some((each) => {
+      const source = each.source as SourceOf;
+      return source.kind === 'output' && each.unit === '' && source.take !== 'count';
+    });
+  }
+
   marker(key: 'from' | 'until', given: MeasureShape['from']): Marker | undefined {
     if (typeof given !== 'object') return given === undefined ? undefined : { kind: 'time', at: given };
-    const { of, ...events } = given;
+    const { of, by, ...events } = given;
     const [kind, second] = Object.keys(events) as (keyof typeof events)[];
     if (kind === undefined || second !== undefined) {
       throw this.mistake([key], 'expected one event, such as { fault: cut } or { log: ready }');
     }
-    if (kind === 'log') return { kind, text: given.log!, container: of };
-    if (of !== undefined) throw this.mistake([key, 'of'], `of belongs to log, not to ${kind}`);
+    if (kind === 'log') {
+      if (by && !of)
+        throw this.mistake([key, 'by'], 'by needs the containers that count, such as of: [a, b] or of: node*');
+      return { kind, text: given.log!, containers: of, by };
+    }
+    const stray = (of && 'of') ?? (by && 'by');
+    if (stray !== undefined) throw this.mistake([key, stray], `${stray} belongs to log, not to ${kind}`);
     const name = given[kind]!;
     if (kind === 'step' || kind === 'ended' || kind === 'phase') {
       return { kind, ...this.find(kind === 'ended' ? 'step' : kind, name, [key, kind]) };

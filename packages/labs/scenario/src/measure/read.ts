@@ -11,7 +11,7 @@ import { type MeasureShape, measuresShape } from './shape.js';
 import type { ReadSource } from './source-row.js';
 import { SOURCES } from './sources.js';
 
-const SHARED_KEYS = ['label', 'during', 'from', 'until', 'at-least', 'at-most'];
+const SHARED_KEYS = ['label', 'plot', 'during', 'from', 'until', 'at-least', 'at-most'];
 
 /** The units that a bound must name, each with an example. */
 const EXAMPLES: ReadonlyMap<string, string> = new Map([
@@ -27,10 +27,15 @@ export function readMeasures(
   scenario: MeasuredScenario,
   isRecorded = false,
 ): Measure[] {
-  return Object.entries(given).map(([name, shape]) => {
+  const measures: Measure[] = [];
+  for (const [name, shape] of Object.entries(given)) {
     const mistake = (path: Path, problem: string) => source.error(['measure', name, ...path], problem);
-    return readMeasure(name, shape, new MeasureNames(scenario, mistake, isRecorded));
-  });
+    const names = new MeasureNames(scenario, mistake, isRecorded, measures);
+    const measure = readMeasure(name, shape, names);
+    checkPlot(measure, names);
+    measures.push(measure);
+  }
+  return measures;
 }
 
 /** Measures for a recorded run. `text` is the YAML of what stands under `measure`, and messages call it `origin`. */
@@ -47,11 +52,12 @@ function readMeasure(name: string, given: MeasureShape, names: MeasureNames): Me
   if (!/^\p{L}[\p{L}\p{M}\d_. -]{0,63}$/u.test(name)) {
     throw names.mistake([], "a measure's name begins with a letter, and has up to 64 letters, digits, spaces and _.-");
   }
-  if (given.label !== undefined && !/^(?=.*\S)\P{Cc}{1,100}$/u.test(given.label)) {
-    throw names.mistake(['label'], 'a label is one line of up to 100 characters');
+  for (const key of ['label', 'plot'] as const) {
+    if (given[key] === undefined || /^(?=.*\S)\P{Cc}{1,100}$/u.test(given[key])) continue;
+    throw names.mistake([key], `a ${key === 'plot' ? 'title' : key} is one line of up to 100 characters`);
   }
   const { source, unit } = readSource(given, names);
-  const isUnitOpen = source.kind === 'output' && unit === '' && source.take !== 'count';
+  const isUnitOpen = names.isUnitOpen({ source, unit });
   const [atLeast, atMost] = (['at-least', 'at-most'] as const).map((side) => {
     const bound = given[side] === undefined ? undefined : boundOf(given[side], isUnitOpen ? undefined : unit);
     if (typeof bound === 'string') throw names.mistake([side], bound);
@@ -61,6 +67,7 @@ function readMeasure(name: string, given: MeasureShape, names: MeasureNames): Me
   return withoutUndefined({
     name,
     label: given.label,
+    plot: given.plot,
     source,
     unit,
     during: given.during && names.find('phase', given.during, ['during']).name,
@@ -70,6 +77,21 @@ function readMeasure(name: string, given: MeasureShape, names: MeasureNames): Me
     atLeast,
     atMost,
   });
+}
+
+function checkPlot(measure: Measure, names: MeasureNames): void {
+  if (measure.plot === undefined) return;
+  const isSeries = (each: Measure): boolean =>
+    names
+      .originsOf(each)
+      .some(({ source, everyNs }) => everyNs !== undefined || ('take' in source && source.take === 'series'));
+  for (const other of names.earlier.filter(({ plot }) => plot === measure.plot)) {
+    const refusal = (why: string) =>
+      names.mistake(['plot'], `${other.name} and ${measure.name} cannot share a plot: ${why}`);
+    if (isSeries(other) !== isSeries(measure)) throw refusal('only one is a series');
+    if (other.unit !== measure.unit && !names.isUnitOpen(other) && !names.isUnitOpen(measure))
+      throw refusal('their units differ');
+  }
 }
 
 /** A measure without a source is the time until an event. */

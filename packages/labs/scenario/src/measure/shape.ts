@@ -2,10 +2,19 @@
 
 import { METERS } from '@netreel/views';
 import { z } from 'zod';
-import { duration, textMatch, word } from '../values.js';
+import { readShare, readWhole } from '../spelling.js';
+import { duration, names, textMatch, word } from '../values.js';
 import { SOURCES } from './sources.js';
 
 const MEASURES_MAX = 200;
+
+const quorum = word.transform((given, context) => {
+  const text = given.trim().toLowerCase() === 'all' ? '100%' : given;
+  const value = text.includes('%') ? readShare(text) : readWhole(text);
+  if (typeof value === 'number' && value > 0) return text.includes('%') ? { sharePpm: value } : { count: value };
+  context.addIssue({ code: 'custom', message: 'expected all, a share such as 90%, or a number of containers' });
+  return z.NEVER;
+});
 
 export const markerShape = z.strictObject({
   fault: word.optional().describe('The fault with this id begins'),
@@ -14,7 +23,8 @@ export const markerShape = z.strictObject({
   ended: word.optional().describe('That step ends'),
   phase: word.optional().describe('This phase begins'),
   log: textMatch.optional().describe('A container logs this text or /regular expression/'),
-  of: word.optional().describe('With log: only this container or service'),
+  of: names.optional().describe('With log: only these containers or services; a final * stands for any ending'),
+  by: quorum.optional().describe('With log and of: all, a share or a number of them have logged it (default: one)'),
   started: word.optional().describe('This container, or one of this service, starts'),
   died: word.optional().describe('It ends'),
   healthy: word.optional().describe('It becomes healthy'),
@@ -40,6 +50,7 @@ export const measureShape = z.strictObject({
   ...(sourceKeys as Record<never, never>),
   'take': word.optional().describe(['The figure, such as p50 or mean', ...figures].join('; ')),
   'label': word.optional().describe('Stands for the name on axes, and in headings and legends'),
+  'plot': word.optional().describe('Measures with the same title here share a plot'),
   'during': word.optional().describe('Only while this phase lasts'),
   'from': marker.describe('Only from this time or event on'),
   'until': marker.describe('Only before this time or event. Without a source, the measure is the time until then'),

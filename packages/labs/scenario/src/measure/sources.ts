@@ -5,6 +5,7 @@ import type { CommandStep } from '@netreel/world';
 import type { z } from 'zod';
 import { place } from '../request-shape.js';
 import { text, textMatch, word } from '../values.js';
+import { COMPUTED_SOURCE } from './computed.js';
 import type { MeasureNames } from './names.js';
 import { NETWORK_SOURCES } from './network.js';
 import { type ReadSource, type SourceRow, type Taking, figureOrStatisticOf, row } from './source-row.js';
@@ -64,6 +65,7 @@ export const SOURCES: ReadonlyMap<string, SourceRow> = new Map(
       read: (container, given, names) => readOutput({ container }, given, names),
     }),
     ...NETWORK_SOURCES,
+    of: COMPUTED_SOURCE,
   }),
 );
 

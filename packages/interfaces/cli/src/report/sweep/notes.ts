@@ -56,6 +56,8 @@ export const noteTexts = (rows: Runs, measure: string): string[] =>
 export const caveatTexts = (rows: Runs, subjectsMax?: number): string[] =>
   summariseCaveats(mergeCaveats(rows.flatMap(({ caveats }) => caveats)), subjectsMax);
 
+const runCount = (rows: Runs): number => new Set(rows.map((row) => row.copyOf ?? row)).size;
+
 const further = (count: number): string => `${count} more, which --csv lists`;
 
 /** Groups share a note of the same key. Its text is written for the runs of all of them. */
@@ -79,16 +81,17 @@ function notesOf(own: Runs, measure: string): Note[] {
     return [...new Set(own.flatMap((row) => keyOf(row) ?? []))].map((key): Note => [
       key,
       (rows) => {
-        const found = rows.filter((row) => keyOf(row) === key).map((row) => troubleOf(row)!);
+        const troubled = rows.filter((row) => keyOf(row) === key);
+        const found = troubled.map((row) => troubleOf(row)!);
         const { what, why = '' } = found[0]!;
-        const count = rows.length > 1 ? ` in ${found.length} of ${rows.length} runs` : '';
+        const count = runCount(rows) > 1 ? ` in ${runCount(troubled)} of ${runCount(rows)} runs` : '';
         return `${what}${count}${found.some((each) => each.why !== found[0]!.why) ? ', such as' : ''}: ${why}`;
       },
     ]);
   });
   const leftOut: Note = [
     'left out',
-    (rows) => `${leftOutRemark(...measurements(rows))!}${rows.length > 1 ? ' in a run' : ''}`,
+    (rows) => `${leftOutRemark(...measurements(rows))!}${runCount(rows) > 1 ? ' in a run' : ''}`,
   ];
   return [
     ...caveatTexts(own, SUBJECTS_MAX).map((text): Note => [text, () => text]),

@@ -44,7 +44,7 @@ function commonEdges(steps: readonly (readonly Point[])[]): number[] {
 }
 
 /** The distribution of the answers of all runs together. */
-export function pooled(runs: readonly Distribution[]): Sample[] {
+export function pooled(runs: readonly Pick<Distribution, 'answered' | 'shares'>[]): Sample[] {
   const total = runs.reduce((sum, { answered }) => sum + answered, 0);
   const weights = runs
     .flatMap(({ answered, shares }) =>

@@ -1,6 +1,7 @@
-// The plots of a sweep: each number against the first variable, each series over time, and each workload's latencies.
+// The plots of a sweep: each number against the first variable, each series over time, and distributions.
 
 import type { Variables } from '@netreel/scenario';
+import type { Sample } from '@netreel/views';
 import { labelOfMeasure } from '../measure-notes.js';
 import { LINE_COLOURS } from '../plot/colours.js';
 import { type Line, type Plot, type Point, SHARE_AXIS, TIME_AXIS, latencyAxis } from '../plot/plot.js';
@@ -8,7 +9,16 @@ import { sweptAxis } from './axis.js';
 import { csvText, seriesCsv } from './csv.js';
 import { footnotes, noteTexts } from './notes.js';
 import { medianWithBand, pooled } from './over-seeds.js';
-import { type SweepPoint, type SweepResults, type SweepRow, type SweptMeasure, measurementOf } from './results.js';
+import {
+  type SweepPoint,
+  type SweepResults,
+  type SweepRow,
+  type SweptMeasure,
+  measurementOf,
+  measuresOf,
+  pointsOf,
+} from './results.js';
+import { PLOTTED_MEASURE, type Plotted, distributedGroups, plotGroups, plottedOf } from './shared-plots.js';
 
 const PLOTS_PER_MEASURE_MAX = 6;
 const PLOTTED_WORKLOADS_MAX = 20;
@@ -24,20 +34,26 @@ export function sweepPlots(results: SweepResults): { plots: Plot[]; notes: strin
       const plot = draw(part);
       return parts.length === 1 ? plot : { ...plot, title: `${plot.title} (${place + 1} of ${parts.length})` };
     });
-    plots.push(...drawn.filter((plot) => plot.lines.some(({ points }) => points.some(([, y]) => y !== null))));
+    plots.push(...drawn.filter(hasValues));
     if (parts.length > PLOTS_PER_MEASURE_MAX) {
       notes.push(`The page has only the first ${PLOTS_PER_MEASURE_MAX} of ${parts.length} plots of ${name}.`);
     }
   };
   const { variables, points } = results;
   const swept = variables.length === 0 ? bySeed(results) : results;
-  for (const measure of results.measures) {
+  for (const group of plotGroups(results)) {
+    const plotted = plottedOf(group[0]!.isSeries ? results : swept, group);
+    const { measure } = plotted;
     const [label, before] = [labelOfMeasure(measure), plots.length];
-    if (measure.isSeries) add(label, points, (part) => overTime(variables, part, measure));
-    else add(label, linesOf(swept), (part) => againstVariable(swept, part, measure));
+    if (measure.isSeries) add(label, plotted.points, (part) => overTime(plotted.variables, part, measure));
+    else add(label, linesOf(plotted), (part) => againstVariable(plotted, part));
     if (plots.length === before) notes.push(`${label} has no plot, because no run has a value.`);
     if (measure.isSeries && plots.slice(before).some(({ csv }) => csv === undefined))
       notes.push(`${label} has too many values for the page; --series-csv saves them.`);
+  }
+  for (const group of distributedGroups(results)) {
+    const plotted = plottedOf(results, group);
+    add(labelOfMeasure(plotted.measure), plotted.points, (part) => numbersPlot({ ...plotted, points: part }));
   }
   const distributions = points.flatMap(({ rows }) => rows.flatMap((row) => row.distributions ?? []));
   const workloads = [...new Set(distributions.map(({ workload }) => workload))];
@@ -47,6 +63,26 @@ export function sweepPlots(results: SweepResults): { plots: Plot[]; notes: strin
     notes.push(`Only the first ${PLOTTED_WORKLOADS_MAX} workloads have plots.`);
   return { plots, notes };
 }
+
+/** The plots of the measures of a single run. A number has one only if it shares it. */
+export function measurePlots(row: SweepRow): Plot[] {
+  const results = { variables: [], measures: measuresOf([row]), points: pointsOf([row]) };
+  const ofValues = plotGroups(results).flatMap((group) => {
+    const plotted = plottedOf(results, group);
+    const { variables, points, measure } = plotted;
+    if (measure.isSeries) return split(points).map((part) => overTime(variables, part, measure));
+    if (measure.plot === undefined) return [];
+    const plot = againstVariable(plotted, linesOf(plotted));
+    return { ...plot, title: measure.plot, x: { ...plot.x, label: 'measure' } };
+  });
+  const ofNumbers = distributedGroups(results).flatMap((group) => {
+    const plotted = plottedOf(results, group);
+    return split(plotted.points).map((points) => numbersPlot({ ...plotted, points }));
+  });
+  return [...ofValues, ...ofNumbers].filter(hasValues);
+}
+
+const hasValues = ({ lines }: Plot): boolean => lines.some(({ points }) => points.some(([, y]) => y !== null));
 
 /** The seed takes the place of a variable. */
 function bySeed(results: SweepResults): SweepResults {
@@ -65,13 +101,14 @@ function bySeed(results: SweepResults): SweepResults {
 }
 
 /** The points that differ only in the first variable. */
-function linesOf({ variables: [, ...further], points }: SweepResults): SweepPoint[][] {
+function linesOf({ variables: [, ...further], points }: Plotted): SweepPoint[][] {
   const lines = new Map<string, SweepPoint[]>(points.map(({ variables }) => [lineName(further, variables), []]));
   for (const point of points) lines.get(lineName(further, point.variables))!.push(point);
   return [...lines.values()];
 }
 
-function againstVariable(results: SweepResults, groups: readonly SweepPoint[][], measure: SweptMeasure): Plot {
+function againstVariable(results: Plotted, groups: readonly SweepPoint[][]): Plot {
+  const { measure } = results;
   const { name, unit } = measure;
   const [first = '', ...further] = results.variables;
   const { axis, places } = sweptAxis(
@@ -168,10 +205,47 @@ function distributionPlot(variables: readonly string[], points: readonly SweepPo
       return { ...row, measures: row.verdict === 'error' ? [] : [{ name, unit: 's', ...found }] };
     }),
   );
-  const { notes, marks } = footnotes(groups, name);
-  const shares = points.map(({ rows }) => pooled(rows.flatMap(own)));
-  const latencies = shares.flat().map(([latency]) => latency);
   const seeds = seedCount(points);
+  const shares = points.map(({ rows }) => pooled(rows.flatMap(own)));
+  const noted = points.map((point, place) => ({ ...point, rows: groups[place]! }));
+  return {
+    title: `${name}: distribution of latency`,
+    subtitle: seeds > 1 ? `the answers of ${seeds} seeds together` : '',
+    ...cumulative(variables, noted, name, shares, ['latency_s', 'answers_percent']),
+  };
+}
+
+/** The distribution of the numbers that a measure has found in an output. */
+function numbersPlot({ variables, points, measure }: Plotted): Plot {
+  const { name, unit } = measure;
+  const found = points.map(({ rows }) =>
+    rows.flatMap((row) =>
+      row.measures.flatMap((each) => (each.name === name && each.unit === unit ? (each.distribution ?? []) : [])),
+    ),
+  );
+  const shares = found.map((runs) => pooled(runs.map((each) => ({ answered: each.count, shares: each.shares }))));
+  const plot = cumulative(variables, points, name, shares, [unit ? `value_${unit}` : 'value', 'numbers_percent']);
+  const seeds = seedCount(points);
+  return {
+    ...plot,
+    title: `${labelOfMeasure(measure)}: distribution`,
+    subtitle: `all numbers behind the figure${seeds > 1 ? `, of ${seeds} seeds together` : ''}`,
+    x: { ...plot.x, label: 'value', unit },
+    y: { ...plot.y, label: 'numbers up to that value' },
+  };
+}
+
+/** A rising line for each point, with the footnotes of the measure `name`. */
+function cumulative(
+  variables: readonly string[],
+  points: readonly SweepPoint[],
+  name: string,
+  shares: readonly (readonly Sample[])[],
+  columns: readonly string[],
+): Omit<Plot, 'title'> {
+  const groups = points.map(({ rows }) => rows);
+  const { notes, marks } = footnotes(groups, name);
+  const values = shares.flat().map(([value]) => value);
   const rows = points.flatMap((point, place) => {
     const head = variables.map((each) => point.variables[each]);
     const text = noteTexts(groups[place]!, name).join('; ');
@@ -179,9 +253,7 @@ function distributionPlot(variables: readonly string[], points: readonly SweepPo
     return samples.map((sample, rank) => [...head, ...sample, rank === 0 ? text : '']);
   });
   return {
-    title: `${name}: distribution of latency`,
-    subtitle: seeds > 1 ? `the answers of ${seeds} seeds together` : '',
-    x: latencyAxis(Math.min(...latencies), Math.max(...latencies)),
+    x: latencyAxis(Math.min(...values), Math.max(...values)),
     y: SHARE_AXIS,
     lines: points.map((point, place) => ({
       name: markedName(variables, point, marks[place]!),
@@ -189,12 +261,12 @@ function distributionPlot(variables: readonly string[], points: readonly SweepPo
       points: [...shares[place]!.slice(0, 1).map(([least]): Point => [least, 0]), ...shares[place]!],
     })),
     notes,
-    csv: csvText([...variables, 'latency_s', 'answers_percent', 'notes'], rows),
+    csv: csvText([...variables, ...columns, 'notes'], rows),
   };
 }
 
 const lineName = (names: readonly string[], variables: Variables): string =>
-  names.map((name) => `${name} = ${variables[name]!}`).join(', ');
+  names.map((name) => (name === PLOTTED_MEASURE ? variables[name]! : `${name} = ${variables[name]!}`)).join(', ');
 
 /** The letters come first, since a long name is cut at its end. */
 const markedName = (names: readonly string[], { variables }: SweepPoint, letters: string): string =>

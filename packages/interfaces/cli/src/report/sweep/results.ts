@@ -20,6 +20,8 @@ export interface SweepRow {
   readonly distributions?: readonly Distribution[];
   readonly run?: string;
   readonly history?: string;
+  /** In a shared plot, each measure has a copy of its run's row. */
+  readonly copyOf?: SweepRow;
 }
 
 /** The latencies of a workload in one run. */
@@ -31,7 +33,7 @@ export interface Distribution {
   readonly shares: readonly Sample[];
 }
 
-export interface SweptMeasure extends Pick<Measurement, 'name' | 'label' | 'unit'> {
+export interface SweptMeasure extends Pick<Measurement, 'name' | 'label' | 'plot' | 'unit'> {
   readonly isSeries: boolean;
 }
 
@@ -78,10 +80,17 @@ export function measuresOf(rows: readonly SweepRow[]): SweepResults['measures'] 
     const before = known.get(each.name);
     if (before === undefined || before.missing !== undefined) known.set(each.name, each);
   }
-  return [...known.values()].map(({ name, label, unit, series }) => {
-    // A label with a variable in it describes only some of the points.
+  return [...known.values()].map(({ name, label, plot, unit, series }) => {
+    // A label or title with a variable in it describes only some of the points.
     const isShared = rows.every((row) => (measurementOf(row, name)?.label ?? label) === label);
-    return { name, unit, isSeries: series !== undefined, ...(label !== undefined && isShared && { label }) };
+    const isOnePlot = rows.every((row) => (measurementOf(row, name)?.plot ?? plot) === plot);
+    return {
+      name,
+      unit,
+      isSeries: series !== undefined,
+      ...(label !== undefined && isShared && { label }),
+      ...(plot !== undefined && isOnePlot && { plot }),
+    };
   });
 }
 
