@@ -86,6 +86,15 @@ itInRelease(
   600_000,
 );
 
+itInRelease(
+  'a virtual IP queues requests at a slow replica, and a least-connections proxy avoids it',
+  async () => {
+    expectNear((await point('slow-replica', ['rate=18/s', 'balancer=virtual IP']))['mean'], 0.074, 0.1);
+    expect((await point('slow-replica', ['rate=18/s', 'balancer=leastconn']))['mean']).toBeLessThan(0.047);
+  },
+  600_000,
+);
+
 describeInRelease('with real images', () => {
   it('a put takes one round trip to the nearest peer', async () => {
     expectNear((await point('etcd-regions', ['delay=35ms'], 'etcd'))['put'], 0.07, 0.02);
