@@ -25,7 +25,8 @@ sweep: { point: [{ from: host1, time: 1ms }, { from: host2, time: 9ms }] }
 service-times: { web: { time: { exponential: "\${point.time}" } } }
 steps:
   - host1: docker run -d --name web -p 80:80 nginx
-  - workload: { name: w, from: "\${point.from}", to: "http://host1/", rate: 2/s, for: 20s, pause: { after: 5s, for: 2s } }
+  - workload:
+      { name: w, from: "\${point.from}", to: "http://host1/", rate: 2/s, for: 20s, pause: { after: 5s, for: 2s } }
   - workload: { name: t, from: host2, to: "http://host1/", clients: 2, think: { uniform: 0.5s to 1.5s }, for: 20s }
 measure:
   sent: { workload: w, take: sent, every: 1s }

@@ -167,9 +167,7 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
     return (this.start.descriptors ??= tableOf(this.start, this.world.port)).limitedFor(this);
   }
 
-  get env(): Map<string, string> {
-    return this.variables ??= new Map(variablesOf(this.start.env));
-  }
+  get env(): Map<string, string> { return this.variables ??= new Map(variablesOf(this.start.env)); }
 
   stdout(text: string): void { if (this.start.stdout(text) === false) this.brokenPipe(); }
   stderr(text: string): void { if (this.start.stderr(text) === false) this.brokenPipe(); }

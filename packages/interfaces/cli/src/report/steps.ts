@@ -10,6 +10,8 @@ import type { CommandContext } from '../command/context.js';
 import { ProgressLine } from './progress.js';
 import { visible } from './visible.js';
 
+const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
+
 /** Lines of a command's output that are shown; the history has them all. */
 const LINES_SHOWN = 10;
 
@@ -53,8 +55,8 @@ export function headline(result: StepResult): string {
   const { step } = result;
   switch (step.kind) {
     case 'command':
-      // The command of a workload with operations or several requests holds its whole plan.
-      if (step.workload !== undefined && (step.workload.check !== undefined || step.command.includes(' --visit '))) {
+      // The command of a workload with operations, several requests or a distribution holds its whole plan.
+      if (step.workload !== undefined && (step.workload.check !== undefined || PLAN_OPTION.test(step.command))) {
         return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
       }
       if (step.label !== undefined) return step.label;

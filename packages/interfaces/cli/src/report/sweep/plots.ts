@@ -71,9 +71,9 @@ export function measurePlots(row: SweepRow): Plot[] {
     const plotted = plottedOf(results, group);
     const { variables, points, measure } = plotted;
     if (measure.isSeries) return split(points).map((part) => overTime(variables, part, measure));
-    if (measure.plot === undefined) return [];
+    if (group.length === 1) return [];
     const plot = againstVariable(plotted, linesOf(plotted));
-    return { ...plot, title: measure.plot, x: { ...plot.x, label: 'measure' } };
+    return { ...plot, title: measure.name, x: { ...plot.x, label: 'measure' } };
   });
   const ofNumbers = distributedGroups(results).flatMap((group) => {
     const plotted = plottedOf(results, group);

@@ -31,7 +31,9 @@ export function plotGroups({ measures, points }: Results): SweptMeasure[][] {
 
 export function plottedOf({ variables, points }: Results, group: readonly SweptMeasure[]): Plotted {
   const { plot, unit, isSeries } = group[0]!;
-  if (plot === undefined) return { variables, points, measure: group[0]! };
+  if (plot === undefined || group.length === 1) {
+    return { variables, points, measure: { ...group[0]!, ...(plot && { label: plot }) } };
+  }
   const areLabelsDistinct = new Set(group.map(labelOfMeasure)).size === group.length;
   const pointOf = (point: SweepPoint, measure: SweptMeasure): SweepPoint => {
     const added = { [PLOTTED_MEASURE]: areLabelsDistinct ? labelOfMeasure(measure) : measure.name };
