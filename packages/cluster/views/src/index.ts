@@ -60,3 +60,4 @@ export { STATISTIC_NAMES, statisticNamed } from './measure/statistics.js';
 export { readQuantity, readUnit, rounded } from './measure/units.js';
 export { callWords } from './timeline/call-words.js';
 export { ChangeSummary } from './timeline/change-summary.js';
+export { DeadContainers } from './checks/dead-containers.js';

@@ -15,6 +15,7 @@ import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { watchNodes } from '../reexecute/watch-nodes.js';
+import { withDeadContainers } from './dead-containers.js';
 import { evaluateAvailability } from './evaluate-availability.js';
 import { checkBounds, measureRecorded } from './evaluate-measures.js';
 import { NameCollector, expectsNoAnswer, judgePings } from './evaluate-pings.js';
@@ -45,7 +46,8 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
     .filter(({ held, isGoal }) => held || isGoal !== true);
   const isCutShort = hasFailedSetUp(results) || all.some(isStorm);
   const judgements = isCutShort ? judgementsOfCutRun(all) : all;
-  const checks = await withStartFailure(evaluateSteps(scenario, results, ending, isCutShort), scenario, journal, run);
+  const steps = await withStartFailure(evaluateSteps(scenario, results, ending, isCutShort), scenario, journal, run);
+  const checks = await withDeadContainers(steps, results, scenario.lab, journal, run);
   const failures = judgements.filter(({ held }) => !held);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
