@@ -1,4 +1,5 @@
 // What the console's page runs. These files import no other code.
 
+export { linkLoadsIn } from './map/link-loads.js';
 export { withGaps } from './measure/gaps.js';
 export { writeQuantity } from './measure/quantity.js';

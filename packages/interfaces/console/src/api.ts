@@ -5,7 +5,7 @@ import type { SearchRecord } from '@netreel/explore';
 import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange, RecordedWorkload } from '@netreel/lab';
 import type { Anomaly } from '@netreel/checkers';
 import type { StoryEffect } from '@netreel/sim';
-import type { Figures, LinkMap, Measurement, Packet, Station } from '@netreel/views';
+import type { Figures, LinkLoads, LinkMap, LinkSamples, Measurement, Packet, Station, Topology } from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
 export type {
@@ -51,6 +51,8 @@ export interface Growth {
   readonly workloads: readonly RecordedWorkload[];
   /** All of them, when one has changed. */
   readonly faults?: readonly FaultSpan[];
+  /** With `faults`, in a run that has a topology: the links that each cuts, by their indexes. */
+  readonly cuts?: readonly (Pick<FaultSpan, 'from' | 'until'> & { readonly links: readonly number[] })[];
   /** The whole history has been read; a live run goes on growing. */
   readonly isRead: boolean;
   readonly isLive: boolean;
@@ -72,6 +74,7 @@ export interface RunHead {
     readonly site?: string;
     readonly links?: readonly LinkMap[];
   }[];
+  readonly topology?: Topology | undefined;
   /** Of a run that replays a recording. `beganMs` is the real time of moment 0, and `from` the recording's start. */
   readonly replay?: {
     readonly beganMs: number;
@@ -98,6 +101,8 @@ export interface Flow {
   readonly count: number;
   /** Why they were lost; empty for those that arrived. */
   readonly lost: string;
+  /** They were discarded because their TCP connection had closed meanwhile. */
+  readonly isLate?: true;
 }
 
 export interface Flows {
@@ -105,6 +110,12 @@ export interface Flows {
   /** Losses are known up to this moment; until then flows are those between hosts. */
   readonly knownUntil: number;
   /** Why losses are not known. */
+  readonly trouble: string;
+}
+
+export interface Links {
+  /** Null until the run is re-executed so far, or for the reason in `trouble`. */
+  readonly loads: LinkLoads | null;
   readonly trouble: string;
 }
 
@@ -179,6 +190,7 @@ export interface RunSnapshot {
   readonly traffic: readonly { readonly at: number; readonly flows: readonly Flow[] }[];
   /** The report has no traffic after this moment. */
   readonly trafficUntil: number;
+  readonly linkSamples?: LinkSamples | undefined;
 }
 
 export interface ReportData {

@@ -2,6 +2,8 @@
 
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { RunIndex } from '@netreel/lab';
+import type { LabSpec } from '@netreel/sim';
+import { linksCutBy } from '@netreel/views';
 import type { Growth } from './api.js';
 
 type Listener = (growth: Growth) => void;
@@ -24,6 +26,7 @@ export class RunFeed {
   /** `now`: a moment that the run is known to have reached, as time passes in a quiet lab without a record. */
   constructor(
     readonly index: RunIndex,
+    private readonly lab: LabSpec,
     private now: number,
     private readonly clock?: LabClock,
   ) {
@@ -80,8 +83,18 @@ export class RunFeed {
       trouble,
       changes: changes.slice(seen.changes),
       workloads: workloads.ended.slice(seen.workloads),
-      ...(seen.faults === faults.version ? {} : { faults: faults.spans }),
+      ...(seen.faults === faults.version ? {} : { faults: faults.spans, ...this.cuts() }),
     };
+  }
+
+  private cuts(): Pick<Growth, 'cuts'> {
+    if (this.lab.underlay.links === undefined) return {};
+    const cuts = this.index.state.overview.faults.map(({ from, until, rules }) => ({
+      from,
+      until,
+      links: linksCutBy(this.lab, [...rules.values()]),
+    }));
+    return { cuts };
   }
 
   private async poll(): Promise<void> {

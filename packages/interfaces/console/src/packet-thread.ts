@@ -1,4 +1,4 @@
-// Traces the packets of a run beside the server, or sends probes through a copy of it.
+// Traces the packets of a run beside the server, meters its links, or sends probes through a copy of it.
 
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
@@ -15,6 +15,7 @@ import {
   readReplayPlan,
   withRun,
 } from '@netreel/lab';
+import { answerLinks } from './link-answers.js';
 import { tracePackets } from './trace-packets.js';
 
 export interface RunPlace {
@@ -27,7 +28,12 @@ export interface RunPlace {
 
 /** With `lab`, the thread answers each message with that lab's latest packets; with `reachAt`, it posts one matrix. */
 export type PacketOrder = RunPlace
-  & ({ readonly from: number; readonly until: number } | { readonly lab: LabState } | { readonly reachAt: number });
+  & (
+    | { readonly from: number; readonly until: number }
+    | { readonly lab: LabState }
+    | { readonly reachAt: number }
+    | { readonly links: { readonly lab: LabState | undefined } }
+  );
 
 const order = workerData as PacketOrder;
 const port = parentPort!;
@@ -39,6 +45,7 @@ void withRun(
   order.reference,
   () => undefined,
   async (journal, run) => {
+    if ('links' in order) return answerLinks(port, journal, run, order.links.lab);
     if ('lab' in order) {
       const follower = await Follower.open(journal, order.lab);
       for (;;) {
@@ -51,6 +58,8 @@ void withRun(
     else for (const news of tracePackets(plan, order.from, order.until)) port.postMessage(news);
   },
 ).catch((error: unknown) => {
+  // An older build would take this order for one of packets.
+  if ('links' in order) throw error;
   const kept = error instanceof OtherBuildError ? keptBuildOf(order.paths, error.manifest) : undefined;
   if (kept === undefined) throw error;
   if (kept.build.isReceived && order.trust !== true) {

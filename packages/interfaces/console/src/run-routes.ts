@@ -93,8 +93,18 @@ export const RUN_ROUTES: readonly Route[] = [
     path: '/api/runs/RUN/flows',
     about: 'Packet counts by sender, receiver and reason of loss.',
     takes: SPAN,
-    returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
+    returns: '`{ flows: [{ from, to, count, lost, isLate }], knownUntil, trouble }`',
     answer: ofRun(flowsBetween),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/links',
+    about:
+      'What each link carried, in the order of `topology.links` in the first message of `/follow/RUN`. '
+      + 'Ask again while `loads` is null and `trouble` is empty.',
+    takes: SPAN,
+    returns: '`{ loads: { from, to, links: [{ bitsPerSecond, drops, totalDrops, queue, peakQueue }] }, trouble }`',
+    answer: ofRun((run, { parameters }) => run.links(...spanOf(run, parameters))),
   },
   {
     method: 'GET',
@@ -108,7 +118,7 @@ export const RUN_ROUTES: readonly Route[] = [
       lost: '`1`: only lost packets',
       most: `keep the last so many (default 400, at most ${PACKETS_MAX})`,
     },
-    returns: '`{ packets: [{ at, from, to, text, lost, hops, cause }], isCut, knownUntil, trouble }`',
+    returns: '`{ packets: [{ at, from, to, text, lost, isLate, hops, cause }], isCut, knownUntil, trouble }`',
     answer: ofRun(packetsBetween),
   },
   {

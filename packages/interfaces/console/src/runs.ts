@@ -17,11 +17,12 @@ import {
   replayedOf,
 } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
-import { linkMaps, sitePlaceOf } from '@netreel/views';
+import { linkMaps, sitePlaceOf, topologyOf } from '@netreel/views';
 import { type LabClock, RunFeed } from './feed.js';
-import type { ReachMatrix, RunHead, RunList } from './api.js';
+import type { Links, ReachMatrix, RunHead, RunList } from './api.js';
 import { Crossings } from './crossings.js';
-import { LivePackets } from './live-packets.js';
+import { LinkSource } from './link-source.js';
+import { LivePackets, PACKET_LAG_NS } from './live-packets.js';
 import type { RunPlace } from './packet-thread.js';
 import { ExecutedPackets, type PacketList, type PacketSource, packetThread } from './packets.js';
 import { changeLines, replayHead } from './replay.js';
@@ -47,6 +48,7 @@ export class ServedRun {
   readonly tracer: Tracer;
   readonly crossings = new Crossings();
   private source: PacketSource | undefined;
+  private linkSource: LinkSource | undefined;
   private isOfLive = false;
 
   private constructor(
@@ -79,12 +81,13 @@ export class ServedRun {
       {
         run,
         nodes,
+        topology: topologyOf(opened.lab),
         checks: outcome?.checks ?? [],
         measures: outcome?.measures,
         workloadFigures: outcome?.workloads,
         ...(replayed && { replay: replayHead(replayed) }),
       },
-      new RunFeed(await RunIndex.open(opened.seeker), outcome?.virtualNs ?? 0, lab && clockOf(lab)),
+      new RunFeed(await RunIndex.open(opened.seeker), opened.lab, outcome?.virtualNs ?? 0, lab && clockOf(lab)),
       source,
       replayed && changeLines(replayed),
     );
@@ -99,6 +102,19 @@ export class ServedRun {
     }
     this.source ??= this.packetSource();
     return this.source.listFor(from, to);
+  }
+
+  /** What the links carried in a span. */
+  async links(from: number, to: number): Promise<Links> {
+    const { end, isLive } = this.feed;
+    if (this.head.topology === undefined) return { loads: { from, to, links: [] }, trouble: '' };
+    if (this.linkSource?.lab !== undefined && !isLive) {
+      this.linkSource.close();
+      this.linkSource = undefined;
+    }
+    this.linkSource ??= new LinkSource(this.place, this.liveLab());
+    const lagMaxNs = isLive && to > end - PACKET_LAG_NS ? PACKET_LAG_NS : 0;
+    return this.linkSource.ask({ from, to: Math.min(to, end), lagMaxNs });
   }
 
   /** Who reaches whom at a moment. The work ends when `signal` is aborted. */
@@ -118,15 +134,20 @@ export class ServedRun {
     return { paths, choice, trust, reference };
   }
 
+  private liveLab(): LabState | undefined {
+    return this.feed.isLive ? labsUp(this.from.paths).find(({ run }) => run === this.opened.manifest.run) : undefined;
+  }
+
   private packetSource(): PacketSource {
     const order = this.place;
-    const lab = this.feed.isLive ? labsUp(order.paths).find(({ run }) => run === this.opened.manifest.run) : undefined;
+    const lab = this.liveLab();
     this.isOfLive = lab !== undefined;
     return lab === undefined ? new ExecutedPackets(order) : new LivePackets(lab, order, () => this.feed.end);
   }
 
   close(): void {
     this.source?.close();
+    this.linkSource?.close();
     this.tracer.close();
     this.feed.close();
   }

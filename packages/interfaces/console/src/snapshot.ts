@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { CHANGE_KIND, type Paths, STORED_KINDS, readReplayPlan, withJournal } from '@netreel/lab';
+import { CHANGE_KIND, LinkWatch, type Paths, STORED_KINDS, readReplayPlan, withJournal } from '@netreel/lab';
 import { UserError } from '@netreel/errors';
 import type { ReportData, RunSnapshot, SearchRecord } from './api.js';
 import { flowsBetween } from './flows.js';
@@ -17,6 +17,8 @@ const DENSITY_PARTS = 4_000;
 const TRAFFIC_SPAN_NS = 100_000_000;
 /** A longer run is not re-executed for its traffic. */
 const TRACED_RECORDS_MAX = 500_000;
+/** Nor one longer than this for the loads of its links, which cost less. */
+const METERED_RECORDS_MAX = 3_000_000;
 
 export interface EmbeddedConsole {
   /** The console's colours, as CSS variables. */
@@ -74,6 +76,9 @@ async function snapshotOf(source: RunSource, run: string, hasTraffic: boolean): 
     head,
     growth,
     lines,
+    ...(hasTraffic
+      && head.topology
+      && growth.records <= METERED_RECORDS_MAX && { linkSamples: await linkSamplesOf(source, run, growth.end) }),
     density: feed.index.overview.density.read(0, growth.end, DENSITY_PARTS),
     ...(!hasTraffic || growth.records > TRACED_RECORDS_MAX
       ? { traffic: [], trafficUntil: 0 }
@@ -96,4 +101,19 @@ async function trafficOf({ journal }: RunSource, run: string): Promise<Pick<RunS
     if (!(error instanceof UserError)) throw error;
   }
   return { traffic, trafficUntil };
+}
+
+/** Undefined if the run cannot be re-executed here. */
+async function linkSamplesOf({ journal }: RunSource, run: string, end: number): Promise<RunSnapshot['linkSamples']> {
+  let watch: LinkWatch | undefined;
+  try {
+    watch = new LinkWatch(await readReplayPlan(journal, run));
+    await watch.advance(end);
+    return watch.samples;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return undefined;
+  } finally {
+    watch?.close();
+  }
 }

@@ -102,6 +102,8 @@ export {
 export { readInputs, readReplayPlan } from './reexecute/recorded-inputs.js';
 export type { ReplayPlan } from './reexecute/recorded-inputs.js';
 export { reachAt } from './reexecute/reach.js';
+export { GrowingPlan } from './reexecute/growing-plan.js';
+export { LinkWatch } from './reexecute/link-watch.js';
 export { Reexecution } from './reexecute/reexecution.js';
 export { replayOf } from './reexecute/replay.js';
 export { type PacketObserver, watchPackets } from './reexecute/watch-packets.js';

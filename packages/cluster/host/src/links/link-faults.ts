@@ -15,12 +15,12 @@ export function isOnLink(rule: FaultRule, { from, to }: LinkSpec, sender: string
   return namesSwitch && rule.inside === undefined && isOnPath(rule, sender, receiver);
 }
 
+export const dropsAll = ({ effect, chancePpm, count, traffic }: FaultRule): boolean =>
+  effect.kind === 'loss' && chancePpm >= PPM && count === 0 && Object.keys(traffic).length === 0;
+
 /** The links on which a rule drops everything. */
-function cutLinks(links: readonly LinkSpec[], rules: readonly FaultRule[]): Set<LinkSpec> {
-  const cuts = rules.filter(
-    ({ effect, chancePpm, count, traffic }) =>
-      effect.kind === 'loss' && chancePpm >= PPM && count === 0 && Object.keys(traffic).length === 0,
-  );
+export function cutLinks(links: readonly LinkSpec[], rules: readonly FaultRule[]): Set<LinkSpec> {
+  const cuts = rules.filter(dropsAll);
   return new Set(
     links
       .filter(isMeshLink)

@@ -13,7 +13,7 @@ import { Routes, isOnLink } from './link-faults.js';
 import { Link, type LinkOwner } from './link.js';
 
 /** The place of the links' drops, as if it were a device of the router. */
-const LINKS_DEVICE = 'underlay.links';
+export const LINKS_DEVICE = 'underlay.links';
 
 /** The way of a frame to one receiver. */
 export interface Delivery {

@@ -4,6 +4,7 @@ import type { Machine } from '@netreel/sim';
 import type { LiveNode } from '../become.js';
 import { HostNode } from '../host.js';
 import { OverlayNode } from '../overlay-node.js';
+import { type LinkSink, allLinksMeter } from './all-links-meter.js';
 import { HopMeter } from './hop-meter.js';
 import { InterfaceMeter } from './interface-meter.js';
 import { LinkMeter } from './link-meter.js';
@@ -15,6 +16,7 @@ import { wayMeter } from './way-meter.js';
 export type Metered =
   | { readonly kind: 'traffic'; readonly place: TrafficPlace; readonly sink: TrafficSink }
   | { readonly kind: 'tcp'; readonly place: TcpPlace; readonly sink: TcpSink }
+  | { readonly kind: 'links'; readonly place?: undefined; readonly sink: LinkSink }
   | { readonly kind: 'ways'; readonly place?: undefined; readonly sink: WaySink };
 
 /** A node that has no part in any of the places gets no meter. */
@@ -22,6 +24,7 @@ export function attachMeters(machine: Machine, node: LiveNode, metered: readonly
   if (node instanceof OverlayNode) return;
   const meters = metered.flatMap(({ kind, place, sink }): Partial<NodeMeter>[] => {
     if (kind === 'ways') return [wayMeter(sink)];
+    if (kind === 'links') return node instanceof HostNode ? [] : [allLinksMeter(machine, sink)];
     if (kind === 'tcp') {
       const ownership = ownershipOn(machine, node, place.owner);
       return ownership ? [new TcpMeter(machine, sink, place, ownership)] : [];

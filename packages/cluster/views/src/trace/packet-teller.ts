@@ -1,6 +1,8 @@
 // Ways of packets as somebody would draw them: from one place to another, over these devices, and what became of them.
 
+import { LINKS_DEVICE } from '@netreel/host';
 import type { SimTime } from '@netreel/sim';
+import { ClosedConnections } from './closed-connections.js';
 import { type Hop, type Trace, type Traces, describePacket, lossOf } from './traces.js';
 
 /** A node and the container on it; an empty name is the host itself. */
@@ -14,6 +16,8 @@ export interface Packet {
   readonly to: Station;
   /** Why it was lost; empty for one that arrived. */
   readonly lost: string;
+  /** It was discarded because its TCP connection had closed meanwhile. */
+  readonly isLate?: true;
   readonly hops: readonly Hop[];
   readonly cause: { readonly node: number; readonly sequence: number };
 }
@@ -21,6 +25,9 @@ export interface Packet {
 export class PacketTeller {
   /** By address, then by node: the container that took packets for it in. Bridges of all hosts share addresses. */
   private readonly holders = new Map<number, Map<number, Station>>();
+  /** By address: the host that last took a packet for it in. */
+  private readonly receivers = new Map<number, number>();
+  private readonly closed = new ClosedConnections();
 
   constructor(
     private readonly names: readonly string[],
@@ -29,9 +36,12 @@ export class PacketTeller {
 
   /** Packets that set out by then, in that order; they are told once. */
   takeUntil(until: SimTime): Packet[] {
+    // A connection may close after a segment has set out.
+    for (const trace of this.traces.all) this.closed.see(trace);
     const traces = this.traces.take(until);
     for (const { hops, target } of traces) {
       const last = hops[hops.length - 1]!;
+      if (last.direction === 'in' && target !== 0 && !this.isRouter(last)) this.receivers.set(target, last.node);
       if (last.direction !== 'in' || ownerOf(last.place) === '') continue;
       this.holders.set(target, (this.holders.get(target) ?? new Map()).set(last.node, stationOf(last)));
     }
@@ -50,12 +60,17 @@ export class PacketTeller {
       from: stationOf(hops[0]!),
       to,
       lost: loss?.reason ?? '',
+      ...(loss?.reason === 'port-unreachable' && this.closed.hadClosed(trace, loss.at) && { isLate: true }),
       hops,
       cause: { node: cause.causeNode, sequence: cause.causeSequence },
     };
   }
 
-  /** What a fault swallowed was on its way to another place than the last that saw it. */
+  private isRouter({ node }: Hop): boolean {
+    return this.names[node] === 'router';
+  }
+
+  /** What a fault or a link swallowed was on its way to another place than the last that saw it. */
   private receiverOf(target: number, loss: Hop, hops: readonly Hop[]): Station {
     const holders = this.holders.get(target);
     const beyond = /^on the wire to (.+)$/.exec(loss.place)?.[1];
@@ -63,6 +78,8 @@ export class PacketTeller {
       const node = this.names.indexOf(beyond);
       return holders?.get(node) ?? [node, ''];
     }
+    const receiver = loss.place.includes(LINKS_DEVICE) ? this.receivers.get(target) : undefined;
+    if (receiver !== undefined) return holders?.get(receiver) ?? [receiver, ''];
     const before = hops[hops.indexOf(loss) - 1];
     // A stack that refuses a packet names no device.
     const here = stationOf(

@@ -1,0 +1,43 @@
+// Re-executes a run with a meter on every link, since no history holds queues and drops.
+
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { attachMeters } from '@netreel/host';
+import type { SimTime } from '@netreel/sim';
+import { LinkLog, type LinkSamples } from '@netreel/views';
+import { runInputs } from './growing-plan.js';
+import type { ReplayPlan } from './recorded-inputs.js';
+import { Reexecution } from './reexecution.js';
+
+export class LinkWatch {
+  private readonly copy: Reexecution;
+  private readonly log: LinkLog;
+
+  /** The plan may still grow. */
+  constructor(private readonly plan: ReplayPlan) {
+    this.copy = new Reexecution(plan);
+    this.log = new LinkLog(plan.lab.underlay.links?.length ?? 0);
+    const { maker, world } = this.copy;
+    for (const [index, node] of maker.nodes) {
+      attachMeters(world.machines[index]!, node, [{ kind: 'links', sink: this.log }]);
+    }
+  }
+
+  /** They can be read while `advance` works. */
+  get samples(): LinkSamples {
+    return this.log.samples;
+  }
+
+  /** The plan must have all inputs before `until`. From then to `quietUntil`, nothing happens. */
+  async advance(until: SimTime, quietUntil = until): Promise<void> {
+    const { world } = this.copy;
+    await runInputs(world, this.plan.inputs, until, () => {
+      this.log.settle(Math.min(world.until, until));
+      return nextTurn();
+    });
+    this.log.settle(quietUntil);
+  }
+
+  close(): void {
+    this.copy.maker.close();
+  }
+}
