@@ -73,6 +73,8 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'commander': { room: 'cli' },
   'preact': { room: 'page' },
   '@preact/signals': { room: 'page' },
+  'd3-force': { room: 'page' },
+  '@types/d3-force': { room: 'page' },
   '@xterm/xterm': { room: 'page' },
   '@xterm/addon-fit': { room: 'page' },
   'ws': { rooms: ['console', 'debug'] },

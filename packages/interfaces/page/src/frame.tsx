@@ -7,12 +7,12 @@ import { dismiss } from './command.js';
 import { toggleComparison } from './comparison.js';
 import { Header, toggleCut } from './header.js';
 import { Inspector } from './inspector.js';
-import { MapView } from './map.js';
 import { Outline } from './outline.js';
 import { step, toggle } from './player.js';
-import { at, runName, selected, trouble } from './state.js';
+import { at, runName, selected, selectedPart, trouble } from './state.js';
 import { Series } from './series.js';
 import { Timeline, zoomTime } from './timeline.js';
+import { Maps } from './topology/choice.js';
 import { type Word, t } from './words.js';
 
 export const panel = signal<Word>('events');
@@ -28,6 +28,7 @@ const KEYS: Readonly<Record<string, () => void>> = {
   'Escape': () => {
     dismiss();
     selected.value = undefined;
+    selectedPart.value = undefined;
   },
 };
 
@@ -67,7 +68,7 @@ export function Frame({ panels }: { readonly panels: Partial<Record<Word, Compon
         </p>
       )}
       <Outline />
-      <MapView />
+      <Maps />
       <Inspector />
       <section class="time" aria-label={t('moment')}>
         <Timeline />

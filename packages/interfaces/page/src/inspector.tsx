@@ -1,7 +1,6 @@
 // What is selected, what can be done to it, and the command that does it.
 
 import { computed } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
 import { backend } from './backend.js';
 import {
   canRun,
@@ -15,11 +14,11 @@ import {
   isForkProposed,
   isRunning,
   printed,
-  propose,
   proposeFork,
   written,
 } from './command.js';
 import { Comparison, isComparing } from './comparison.js';
+import { Act, Fact } from './facts.js';
 import { activeFaults, faultText, hostsStruckBy, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
 import { hostsInOrder } from './layout.js';
@@ -29,7 +28,21 @@ import { isRealImage } from './occupants.js';
 import { momentText, outageText } from './replay.js';
 import { placeName, serviceOf } from './run-history.js';
 import { Scale, ServicePanel } from './service-panel.js';
-import { at, flows, following, go, hosts, isAwaited, losses, replay, run, selected } from './state.js';
+import {
+  at,
+  flows,
+  following,
+  go,
+  hosts,
+  isAwaited,
+  isRoutineLoss,
+  losses,
+  replay,
+  run,
+  selected,
+  selectedPart,
+} from './state.js';
+import { shownTopology } from './topology/choice.js';
 import { count, t } from './words.js';
 
 const LOSSES_SHOWN = 8;
@@ -42,11 +55,12 @@ const noLossText = computed(
 export function Inspector() {
   const [host, place = ''] = [selectedHost.value, selected.value?.container];
   const [service, key] = [serviceOf(place), `${host?.name}/${place}`];
+  const LinkPanel = shownTopology.value?.LinkPanel;
   return (
     <section class="inspector" aria-label={t('details')} tabIndex={0}>
       {isComparing.value && <Comparison />}
       {host === undefined ? (
-        <Now />
+        !(LinkPanel && selectedPart.value) && <Now />
       ) : place === '' ? (
         <HostPanel host={host} />
       ) : service === undefined ? (
@@ -54,6 +68,7 @@ export function Inspector() {
       ) : (
         <ServicePanel key={key} host={host} name={service} />
       )}
+      {LinkPanel && place === '' && <LinkPanel />}
       {isCutting.value && <p class="hint">{t('drawLine')}</p>}
       {command.value !== undefined && <CommandPanel words={command.value} />}
     </section>
@@ -135,7 +150,8 @@ function Now() {
         <ul>
           {lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count: times }) => (
             <li key={`${from}${to}${reason}`}>
-              <b class="bad">{times} ×</b> {routeName(from, to)} <small>{lossText(reason)}</small>
+              <b class={isRoutineLoss(reason) ? 'warn' : 'bad'}>{times} ×</b> {routeName(from, to)}{' '}
+              <small>{lossText(reason)}</small>
             </li>
           ))}
           {lost.length > LOSSES_SHOWN && (
@@ -143,13 +159,10 @@ function Now() {
           )}
         </ul>
       )}
-      {!backend.isReport && <p class="hint">{t('chooseOnMap')}</p>}
+      {!backend.isReport && !shownTopology.value && <p class="hint">{t('chooseOnMap')}</p>}
     </>
   );
 }
-
-const Act = ({ label, words }: { readonly label: string; readonly words: readonly string[] }) =>
-  backend.isReport ? null : <button onClick={() => propose(words)}>{label}</button>;
 
 function HostPanel({ host }: { readonly host: HostView }) {
   const { name } = host;
@@ -247,13 +260,6 @@ function ContainerPanel({ host, place }: { readonly host: HostView; readonly pla
     </>
   );
 }
-
-const Fact = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }) => (
-  <>
-    <dt>{name}</dt>
-    <dd>{children}</dd>
-  </>
-);
 
 function CommandPanel({ words }: { readonly words: readonly string[] }) {
   const line = written(words, commandLab.value);

@@ -74,6 +74,7 @@ class DrawnMap {
   private colours: Colours;
   /** Until the user moves the map it fills its place. */
   private isFitted = true;
+  private hasEnded = false;
   private stroke: Stroke | undefined;
   private readonly size = new ResizeObserver(() => this.arrange());
   private readonly effects: (() => void)[];
@@ -123,6 +124,7 @@ class DrawnMap {
   }
 
   end(): void {
+    this.hasEnded = true;
     this.size.disconnect();
     for (const stop of this.effects) stop();
   }
@@ -197,7 +199,7 @@ class DrawnMap {
   }
 
   private tick(nowMs: number): void {
-    if (!this.isAnimated) return;
+    if (!this.isAnimated || this.hasEnded) return;
     this.drawAir(nowMs);
     requestAnimationFrame((next) => this.tick(next));
   }

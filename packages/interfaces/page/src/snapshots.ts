@@ -1,11 +1,12 @@
 // The backend of a report: answers from the snapshots in the file.
 
-import type { Density, EventLines, Flow, Flows, ReportData, RunList, RunSnapshot } from '@netreel/console';
+import type { Density, EventLines, Flow, Flows, Links, ReportData, RunList, RunSnapshot } from '@netreel/console';
+import { linkLoadsIn } from '@netreel/views/browser';
 import type { Backend, Query } from './backend.js';
 import { placeAfter } from './host-history.js';
 import { t } from './words.js';
 
-const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => object>> = { density, events, flows };
+const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => object>> = { density, events, flows, links };
 
 export function snapshotBackend({ runs, searches }: ReportData): Backend {
   const named = (run: string): RunSnapshot => runs.find(({ head }) => head.run === run)!;
@@ -71,7 +72,7 @@ function flows({ traffic, trafficUntil }: RunSnapshot, { from, to }: Query): Flo
   const sums = new Map<string, Flow>();
   for (const span of traffic.slice(placeAfter(traffic, Number(from)), placeAfter(traffic, Number(to)))) {
     for (const flow of span.flows) {
-      const key = `${flow.from} ${flow.to} ${flow.lost}`;
+      const key = `${flow.from} ${flow.to} ${flow.lost} ${flow.isLate}`;
       sums.set(key, { ...flow, count: flow.count + (sums.get(key)?.count ?? 0) });
     }
   }
@@ -80,4 +81,9 @@ function flows({ traffic, trafficUntil }: RunSnapshot, { from, to }: Query): Flo
     knownUntil: trafficUntil,
     trouble: Number(to) > trafficUntil ? t('notInReport') : '',
   };
+}
+
+function links({ linkSamples }: RunSnapshot, { from, to }: Query): Links {
+  const loads = (linkSamples && linkLoadsIn(linkSamples, Number(from), Number(to))) ?? null;
+  return { loads, trouble: loads === null ? t('notInReport') : '' };
 }

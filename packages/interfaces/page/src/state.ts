@@ -34,6 +34,9 @@ export const at = signal(0);
 export const compared = signal<number | undefined>(undefined);
 export const otherRun = signal<ShownRun | undefined>(undefined);
 export const selected = signal<Selection | undefined>(undefined);
+export const topology = computed(() => run.value?.topology);
+/** An edge of the topology, or a vertex that is no host. */
+export const selectedPart = signal<{ readonly edge?: number; readonly vertex?: number } | undefined>(undefined);
 /** The map shows these in place of the traffic; undefined while nothing is traced. */
 export const tracedWays = signal<readonly Way[] | undefined>(undefined);
 /** The moment follows the end of a live run. */
@@ -63,6 +66,10 @@ export const hostName = computed(() =>
 
 /** Every host announces its new links by IPv6, and containers without IPv6 discard that. */
 export const isNoise = ({ from, lost }: Pick<Flow, 'from' | 'lost'>): boolean => lost === 'ipv6-off' && from[1] === '';
+
+/** Queues drop packets to slow their senders down, a lossy link was asked to, and TCP discards duplicates. */
+export const isRoutineLoss = (reason: string): boolean =>
+  ['queue-full', 'queue-delay', 'link-loss', 'out-of-window', 'old-timestamp'].includes(reason);
 
 /** Whether packets of a moment are still being re-executed. Those of a live lab always lag a little. */
 export const isAwaited = (knownUntil: number, moment: number): boolean =>
@@ -111,7 +118,7 @@ export function compareWith(baseline: number | string | undefined): void {
 
 /** With `nodes`, the history numbers hosts as that list does, and leaves out those that it lacks. */
 function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run: ShownRun) => void): () => void {
-  let known: Pick<ShownRun, keyof RunHead | 'history' | 'faults' | 'workloads'>;
+  let known: Pick<ShownRun, keyof RunHead | 'history' | 'faults' | 'cuts' | 'workloads'>;
   let numbers: readonly (number | undefined)[];
   return backend.follow(name, {
     head: (head) => {
@@ -120,12 +127,12 @@ function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run
       known = { ...head, history: new RunHistory(), faults: [], workloads: [] };
       trouble.value = '';
     },
-    growth: ({ changes, workloads, faults: spans = known.faults, ...growth }) => {
+    growth: ({ changes, workloads, faults: spans = known.faults, cuts = known.cuts ?? [], ...growth }) => {
       for (const change of changes) {
         const node = numbers[change.node];
         if (node !== undefined) known.history.add({ ...change, node });
       }
-      known = { ...known, faults: spans, workloads: [...known.workloads, ...workloads] };
+      known = { ...known, faults: spans, cuts, workloads: [...known.workloads, ...workloads] };
       if (growth.trouble !== '') trouble.value = growth.trouble;
       batch(() => show({ ...known, ...growth }));
     },
@@ -161,7 +168,7 @@ const askFlows = latest(async () => {
     from: Math.max(0, Math.round(moment - GLANCE_NS)),
     to: Math.round(moment),
   }).catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
-  const shown = found.filter((flow) => !isNoise(flow));
+  const shown = found.filter((flow) => !isNoise(flow) && !flow.isLate);
   if (shown.length + flows.value.length > 0) flows.value = shown;
   if (known.knownUntil !== losses.value.knownUntil || known.trouble !== losses.value.trouble) losses.value = known;
   // What is being re-executed is known soon.
@@ -170,6 +177,10 @@ const askFlows = latest(async () => {
 effect(() => {
   void at.value;
   if (run.value !== undefined) untracked(askFlows);
+});
+effect(() => {
+  void [selected.value, topology.value];
+  selectedPart.value = undefined;
 });
 effect(() => {
   document.documentElement.dataset['theme'] = isDark.value ? 'dark' : 'light';

@@ -7,6 +7,7 @@ import { type Obstacle, labelBox } from './label-place.js';
 import { type Card, type Layout, UNDERLAY_HEIGHT } from './layout.js';
 import { Path, type Point } from './path.js';
 import { placeName, serviceOf } from './run-history.js';
+import { isRoutineLoss } from './state.js';
 import { type DrawnWay, type Way, drawWay, placeWays } from './traced-path.js';
 
 /** Both directions in one, as long as nothing was lost. */
@@ -30,6 +31,7 @@ interface Label {
   readonly y: number;
   /** By reason. */
   readonly totals: Map<string, number>;
+  isRoutine: boolean;
 }
 
 /** More lines than that are a tangle. */
@@ -72,15 +74,18 @@ export class Traffic {
   draw(context: CanvasRenderingContext2D, view: View, colours: Colours, nowMs: number, isMoving: boolean): void {
     begin(context, view);
     const thick = 1 / Math.min(1, view.scale);
-    for (const line of this.lines) drawLine(context, line, colours, thick, isMoving ? nowMs : undefined);
+    const toned = (isRoutine: boolean): Colours => (isRoutine ? { ...colours, bad: colours.warn } : colours);
+    for (const line of this.lines)
+      drawLine(context, line, toned(isRoutineLoss(line.lost)), thick, isMoving ? nowMs : undefined);
     const losses = this.lines.filter(({ lost }) => lost !== '');
-    for (const { path } of losses) cross(context, ...path.at(path.middle), 5.5 * thick, colours);
+    for (const { path, lost } of losses)
+      cross(context, ...path.at(path.middle), 5.5 * thick, toned(isRoutineLoss(lost)));
     const left = -view.x / view.scale;
     const right = (context.canvas.width / devicePixelRatio - view.x) / view.scale;
     const space = { left, right, taken: [...this.obstacles] };
-    for (const { x, y, totals } of labelsOf(losses, thick)) {
+    for (const { x, y, totals, isRoutine } of labelsOf(losses, thick)) {
       const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
-      drawLabel(context, label, [x, y], 'right', space, colours, thick);
+      drawLabel(context, label, [x, y], 'right', space, toned(isRoutine), thick);
     }
     for (const way of this.ways) drawWay(context, way, colours, thick);
     for (const { dots, ending } of this.ways) {
@@ -96,10 +101,11 @@ export class Traffic {
 /** Labels that would cover each other become one. */
 function labelsOf(losses: readonly DrawnLine[], thick: number): readonly Label[] {
   const labels: Label[] = [];
-  for (const { path, why, total } of losses.filter((line) => line.total > 0)) {
+  for (const { path, why, total, lost } of losses.filter((line) => line.total > 0)) {
     const [x, y] = path.at(path.middle);
     let label = labels.find((each) => Math.abs(each.x - x) < 150 * thick && Math.abs(each.y - y) < 17 * thick);
-    if (label === undefined) labels.push((label = { x, y, totals: new Map() }));
+    if (label === undefined) labels.push((label = { x, y, totals: new Map(), isRoutine: true }));
+    label.isRoutine &&= isRoutineLoss(lost);
     label.totals.set(why, total + (label.totals.get(why) ?? 0));
   }
   return labels;

@@ -2,8 +2,10 @@
 // typed.
 
 import { signal } from '@preact/signals';
+import { TOPOLOGY_ENGLISH, TOPOLOGY_KOREAN } from './topology/words.js';
 
 const ENGLISH = {
+  ...TOPOLOGY_ENGLISH,
   events: 'Events',
   packets: 'Packets',
   tables: 'Tables',
@@ -179,6 +181,7 @@ const ENGLISH = {
 export type Word = keyof typeof ENGLISH;
 
 const KOREAN: Readonly<Record<Word, string>> = {
+  ...TOPOLOGY_KOREAN,
   events: '이벤트',
   packets: '패킷',
   tables: '테이블',

@@ -1,0 +1,122 @@
+// The inspector's part about links: the selected one, those of the selected vertex, or the busiest.
+
+import { Fragment } from 'preact';
+import { writeQuantity } from '@netreel/views/browser';
+import { Act, Fact } from '../facts.js';
+import { walk } from '../outline.js';
+import { nameOf, selected, selectedPart, topology } from '../state.js';
+import { count, t } from '../words.js';
+import {
+  byInterest,
+  edgeName,
+  joined,
+  linkAt,
+  linkName,
+  loadAt,
+  loadText,
+  pressureText,
+  rateText,
+  spanText,
+  stateOf,
+  stateText,
+  vertexName,
+} from './figures.js';
+import type { Edge } from './graph.js';
+import { edges, selectPart } from './state.js';
+
+const BUSIEST_MAX = 5;
+const fault = (...words: string[]): string[] => ['fault', 'add', ...words, '--for', '10s'];
+
+export function LinkPanel() {
+  const { vertices, links } = topology.value!;
+  const part = selectedPart.value;
+  if (part?.edge !== undefined) return <EdgePanel edge={edges.value[part.edge]!} />;
+  const host = selected.value && nameOf(selected.value.node);
+  const vertex = part?.vertex ?? vertices.findIndex(({ name }) => name === host);
+  const all = [...links.keys()];
+  const listed =
+    vertex < 0
+      ? all
+          .filter((link) => stateOf(link) !== 'idle')
+          .sort(byInterest)
+          .slice(0, BUSIEST_MAX)
+      : all.filter((link) => links[link]!.from === vertex || links[link]!.to === vertex);
+  return (
+    <div class="loads">
+      <h2>{part ? vertexName(vertex) : t(vertex < 0 ? 'busiestLinks' : 'load')}</h2>
+      <p class="hint">{joined(spanText(), vertex < 0 && listed.length === 0 && loadAt(0) && t('idle'))}</p>
+      <ul onKeyDown={walk}>
+        {listed.map((link) => (
+          <li key={link}>
+            <button class="plain" onClick={(event) => openLink(link, event.currentTarget)}>
+              {linkName(link)}
+            </button>
+            <small>{joined(stateText(link), pressureText(link))}</small>
+          </li>
+        ))}
+      </ul>
+      {vertices[vertex]?.kind === 'switch' && (
+        <Act label={t('isolate')} words={fault('--loss', '100%', '--from', vertexName(vertex))} />
+      )}
+    </div>
+  );
+}
+
+/** The button goes with its list, so the inspector takes the focus. */
+function openLink(link: number, button: HTMLElement): void {
+  button.closest<HTMLElement>('.inspector')!.focus();
+  selectPart({ edge: edges.value.findIndex(({ links }) => links.includes(link)) });
+}
+
+function EdgePanel({ edge }: { readonly edge: Edge }) {
+  const sides = edge.ends.map((end) => {
+    const { name, members } = topology.value!.vertices[end]!;
+    return members?.map(vertexName).join(', ') ?? name;
+  });
+  return (
+    <div class="loads">
+      <h2>{edgeName(edge)}</h2>
+      <p class="hint">{spanText()}</p>
+      {edge.links.map((link) => (
+        <Fragment key={link}>
+          <h3>
+            {linkName(link)} {stateOf(link) === 'cut' && <span class="bad">{stateText(link)}</span>}
+          </h3>
+          <LinkFacts link={link} />
+        </Fragment>
+      ))}
+      {!sides.includes('') && sides[0] !== sides[1] && (
+        <Act label={t('cut')} words={fault('--partition', sides.join(' | '))} />
+      )}
+    </div>
+  );
+}
+
+function LinkFacts({ link }: { readonly link: number }) {
+  const { latencyNs, bitsPerSecond, hasVaryingRate, lossPpm, queue } = linkAt(link);
+  const load = loadAt(link);
+  const limit = queue && 'limit' in queue ? ` ${writeQuantity(queue.limit, queue.kind === 'bfifo' ? 'B' : '')}` : '';
+  return (
+    <>
+      <small>
+        {joined(
+          bitsPerSecond === 0 ? t('noLimit') : rateText(bitsPerSecond) + (hasVaryingRate ? ` (${t('traceMean')})` : ''),
+          latencyNs !== undefined && writeQuantity(latencyNs / 1e9, 's'),
+          queue && queue.kind + limit,
+          lossPpm > 0 && `${t('randomLoss')} ${lossPpm / 1e4} %`,
+        )}
+      </small>
+      {load && (
+        <dl>
+          <Fact name={t('load')}>{loadText(link)}</Fact>
+          <Fact name={t('queue')}>
+            {count(load.queue)} <small>{`(${t('peak')} ${count(load.peakQueue)})`}</small>
+          </Fact>
+          <Fact name={t('drops')}>
+            {count(load.drops)} <small>{`(${t('sinceStart')} ${count(load.totalDrops)})`}</small>
+          </Fact>
+        </dl>
+      )}
+    </>
+  );
+}

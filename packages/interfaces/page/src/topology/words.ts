@@ -1,0 +1,43 @@
+// The topology's part of the page's words.
+
+export const TOPOLOGY_ENGLISH = {
+  topology: 'Topology',
+  containersMap: 'Containers',
+  topologyKeys: '↑ ↓ select, + − zoom, 0 fits',
+  busiestLinks: 'Busiest links',
+  load: 'Load',
+  queue: 'Queue',
+  drops: 'Drops',
+  peak: 'peak',
+  sinceStart: 'since the start',
+  isCut: 'cut',
+  idle: 'no traffic',
+  noLimit: 'no limit',
+  traceMean: 'mean of its trace',
+  randomLoss: 'loss',
+  laneWidth: 'width shows the rate',
+  fullLink: '90 % used, or dropping',
+  directPaths: 'Paths with only a latency are not drawn.',
+  loadUnknown: 'Load, queues and drops are unknown.',
+};
+
+export const TOPOLOGY_KOREAN = {
+  topology: '토폴로지',
+  containersMap: '컨테이너',
+  topologyKeys: '↑ ↓ 선택, + − 확대·축소, 0 전체 보기',
+  busiestLinks: '가장 붐비는 링크',
+  load: '부하',
+  queue: '큐',
+  drops: '드롭',
+  peak: '최대',
+  sinceStart: '누적',
+  isCut: '끊김',
+  idle: '트래픽 없음',
+  noLimit: '제한 없음',
+  traceMean: '트레이스 평균',
+  randomLoss: '손실률',
+  laneWidth: '굵기는 전송률',
+  fullLink: '90 % 이상 사용 또는 드롭',
+  directPaths: '지연 시간만 있는 경로는 그리지 않습니다.',
+  loadUnknown: '부하, 큐, 드롭을 알 수 없습니다.',
+};
