@@ -46,7 +46,7 @@ export class LinkLog implements LinkSink {
 
   /** Intervals stay round: 10, 50, 100, 500 ms and so on. */
   private coarsen(): void {
-    const factor = Number.isInteger(Math.log10(this.intervalNs)) ? 5 : 2;
+    const factor = String(this.intervalNs).startsWith('1') ? 5 : 2;
     const finer = this.links;
     this.links = finer.map(() => []);
     this.count = 0;

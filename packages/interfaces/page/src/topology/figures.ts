@@ -12,7 +12,7 @@ const FULL_SHARE = 0.9;
 
 export const linkAt = (link: number): TopologyLink => topology.value!.links[link]!;
 export const loadAt = (link: number): LinkLoad | undefined => links.value.loads?.links[link];
-export const vertexName = (vertex: number): string => topology.value!.vertices[vertex]!.name || t('otherHosts');
+export const vertexName = (vertex: number): string => topology.value!.vertices[vertex]!.name || t('anywhere');
 export const edgeName = ({ ends }: Edge): string => ends.map(vertexName).join(' – ');
 export const linkName = (link: number): string => `${vertexName(linkAt(link).from)} → ${vertexName(linkAt(link).to)}`;
 export const rateText = (rate: number): string => writeQuantity(Number(rate.toPrecision(3)), 'bit/s');

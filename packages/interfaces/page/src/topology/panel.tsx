@@ -3,6 +3,7 @@
 import { Fragment } from 'preact';
 import { writeQuantity } from '@netreel/views/browser';
 import { Act, Fact } from '../facts.js';
+import { activeFaults } from '../faults.js';
 import { walk } from '../outline.js';
 import { nameOf, selected, selectedPart, topology } from '../state.js';
 import { count, t } from '../words.js';
@@ -85,6 +86,7 @@ function EdgePanel({ edge }: { readonly edge: Edge }) {
           <LinkFacts link={link} />
         </Fragment>
       ))}
+      {activeFaults.value.length > 0 && <p class="hint">{t('faultDrops')}</p>}
       {!sides.includes('') && sides[0] !== sides[1] && (
         <Act label={t('cut')} words={fault('--partition', sides.join(' | '))} />
       )}
