@@ -127,7 +127,13 @@ export interface Fault {
   /** With surge: use only so many of the workload's keys; transactions use so many new lists at a time. */
   readonly keys?: number;
   /** With subscribe: the habits of added readers (default: resume, if no rate is given). */
-  readonly readers?: readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[] | 'stay' | 'resume' | 'oldest' | 'slow' | 'ahead';
+  readonly readers?:
+    | readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[]
+    | 'stay'
+    | 'resume'
+    | 'oldest'
+    | 'slow'
+    | 'ahead';
   /** With subscribe: the share of the changes that are deletes. */
   readonly deletes?: Share;
   /** With subscribe: the mean time between two trims, or never. */

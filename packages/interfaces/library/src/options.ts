@@ -95,6 +95,7 @@ export interface LabOptions {
       readonly latency?: Duration;
       readonly bandwidth?: string;
       readonly queue?: number | string;
+      readonly stretch?: number;
       readonly units?: Readonly<Record<string, string>>;
     };
     /** Names of switches, which `links` may join. */

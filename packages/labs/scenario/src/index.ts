@@ -26,7 +26,7 @@ export {
 } from './read.js';
 export { importsOf } from './check-imports.js';
 export { withImageOptions } from './read-images.js';
-export { scenarioSchema } from './schema.js';
+export { scenarioSchema, schemaText } from './schema.js';
 export { type DateQuestion, type ProjectLayout, type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
 export { readBandwidth, readDuration, readSize } from './spelling.js';

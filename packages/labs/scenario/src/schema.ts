@@ -122,3 +122,15 @@ export function scenarioSchema(): JsonSchema {
       requests: written(requestsShape), placeholder: { anyOf: [VARIABLE, DRAWN] } },
   };
 }
+
+const LINE_LENGTH_MAX = 160;
+
+/** Indented JSON in which a short value keeps to one line. Indenting all would double the schema's size. */
+export function schemaText(value: unknown = JSON.parse(JSON.stringify(scenarioSchema())), indent = ''): string {
+  const line = JSON.stringify(value);
+  if (typeof value !== 'object' || value === null || line.length <= LINE_LENGTH_MAX) return line;
+  const [open, close] = Array.isArray(value) ? '[]' : '{}';
+  const members = Object.entries(value).map(([key, each]) =>
+    `${indent}  ${Array.isArray(value) ? '' : `${JSON.stringify(key)}: `}${schemaText(each, `${indent}  `)}`);
+  return `${open}\n${members.join(',\n')}\n${indent}${close}`;
+}

@@ -197,7 +197,7 @@ function intervalOf(workload: Workload, mistake: Mistake, gaps?: TimeDistributio
   const [count, unit] = rate.split('/') as [string, string];
   const intervalNs = gaps ? Math.max(1, meanNsOf(gaps)) : Math.floor(RATE_UNITS[unit]! / Number(count));
   const requests = Math.floor(lastsNs / intervalNs);
-  if (requests <= REQUESTS_MAX) return intervalNs;
+  if (requests <= REQUESTS_MAX || (workload.clients !== undefined && !hasOperations(workload))) return intervalNs;
   const pace = gaps ? `gaps of ${writeDuration(intervalNs)}` : rate;
   throw mistake([], `${pace} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
     REQUESTS_MAX} at most`);

@@ -94,7 +94,7 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const pace = readPace(values, Math.floor(UNITS[rate[2]!]! / Number(rate[1])));
   if (typeof pace === 'string') return pace;
   const count = Math.max(1, Math.floor(forNs / pace.intervalNs));
-  if (count > REQUESTS_MAX) return `${count} requests are more than ${REQUESTS_MAX}`;
+  if (count > REQUESTS_MAX && !values.has('c')) return `${count} requests are more than ${REQUESTS_MAX}`;
   const pause = readPauses(values.get('p') ?? '');
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
   const [, after = '', stride] = /^(.+)\/([1-9]\d{0,6})$/.exec(values.get('S') ?? '') ?? [];

@@ -2,7 +2,7 @@
 
 import { UserError } from '@netreel/errors';
 import { presentFolders, unusedEntries } from '@netreel/share';
-import { combinationsOf, scenarioSchema } from '@netreel/scenario';
+import { combinationsOf, schemaText } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 import { openFile } from './file-runs.js';
 
@@ -37,7 +37,7 @@ function checkFile(context: CommandContext, file: string, options: { seed?: numb
 
 /** Prints the JSON Schema of scenario files. */
 export function schemaCommand(context: CommandContext): void {
-  context.out(`${JSON.stringify(scenarioSchema(), null, 2)}\n`);
+  context.out(`${schemaText()}\n`);
 }
 
 const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;

@@ -48,6 +48,11 @@ it.each([
   ['arrivals: poisson, read: cat a, write: echo $value', 'without operations'],
 ])('refuses a workload with %s', (keys, message) => expect(() => commandOf(keys)).toThrow(message));
 
+it('lets clients that think work for longer than the default rate would allow', () => {
+  const workload = '{ name: w, from: host1, to: "http://a/", for: 9h, clients: 2, think: 1m }';
+  expect(read(`steps: [workload: ${workload}]`).steps).toHaveLength(1);
+});
+
 const MEASURED = 'measure: { m: { workload: w, take: p99 } }';
 
 it.each([

@@ -67,6 +67,12 @@ export const topologyShape = z.strictObject(
     file: word.describe('GraphML or GML. Each node becomes a switch, and each edge a link'),
     attach: z.record(z.string(), word).optional().describe('By host, network or router: the label or id of its node'),
     latency: latency.optional().describe('Of edges that have neither a latency nor coordinates at both ends'),
+    stretch: z.coerce
+      .number<number | string>()
+      .min(1)
+      .max(100)
+      .optional()
+      .describe('How many times as long as the great circle a cable is (default: 1, with a warning)'),
     bandwidth: bandwidth.optional().describe('Of edges that state none; default: no limit'),
     queue: queue.optional().describe('Of each edge with a bandwidth (default: 1000)'),
     units: z

@@ -11,6 +11,10 @@ import type { Quantities } from './quantities.js';
 /** A value that the file leaves open: the key of a link that settles it, and what holds until then. */
 export const DOUBTS = {
   unplaced: { key: 'latency', text: 'lacks coordinates, so latencies are guessed; set topology.latency, or that of' },
+  straight: {
+    key: 'latency',
+    text: 'gives only straight distances, and real cables are longer; set topology.stretch, or the latency of',
+  },
   unlimited: { key: 'bandwidth', text: 'gives only some edges a bandwidth; set topology.bandwidth, or that of' },
   bundled: { key: 'bandwidth', text: 'has parallel edges, which became one link; set the bandwidth of' },
 } as const;
@@ -36,8 +40,9 @@ export function edgeLinks(
     const [one, other] = [positions.get(edge.source), positions.get(edge.target)];
     const statedNs = quantities.of(edge, 'latency');
     if (from === to && statedNs === undefined) continue;
-    const distanceNs = one && other ? fibreNs(one, other) : 0;
-    const knownNs = statedNs ?? (placed.has(edge.source) && placed.has(edge.target) ? distanceNs : usual.latency);
+    const distanceNs = one && other ? Math.round(fibreNs(one, other) * (usual.stretch ?? 1)) : 0;
+    const isPlaced = placed.has(edge.source) && placed.has(edge.target);
+    const knownNs = statedNs ?? (isPlaced ? distanceNs : usual.latency);
     if (knownNs === undefined && placed.size === 0) {
       const remedy = 'set topology.latency, or name an attribute as in units: { weight: ms }';
       throw new TableError(`this edge has no latency, and no node has a latitude and longitude; ${remedy}`, edge.line);
@@ -52,6 +57,7 @@ export function edgeLinks(
     });
     const doubts = [
       ...(knownNs === undefined ? (['unplaced'] as const) : []),
+      ...(isPlaced && (statedNs ?? usual.stretch) === undefined ? (['straight'] as const) : []),
       ...(hasRates && bandwidth === undefined ? (['unlimited'] as const) : []),
     ];
     for (const ends of [{ from, to }, ...(edge.isDirected || from === to ? [] : [{ from: to, to: from }])]) {

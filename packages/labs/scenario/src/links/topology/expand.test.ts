@@ -31,11 +31,15 @@ it.each([
 });
 
 it('takes latencies from coordinates, and is silent on a guess in a dead end', () => {
-  expect(underlayOf(zoo(edge(0, 1)), '', 'a: São Paulo, b: A')).toMatchObject({
+  expect(underlayOf(zoo(edge(0, 1)), 'stretch: 1.5', 'a: São Paulo, b: A')).toMatchObject({
     names: ['sao-paulo', 'a-1', 'none-2'],
-    links: { 'sao-paulo>a-1': { latencyNs: 1_112_000 } },
+    links: { 'sao-paulo>a-1': { latencyNs: 1_668_000 } },
     caveats: undefined,
   });
+});
+
+it('warns of straight cables', () => {
+  expect(underlayOf(zoo(edge(0, 1))).caveats).toEqual([expect.stringContaining('set topology.stretch')]);
 });
 
 it('places a node without coordinates between its neighbours, and says so', () => {
@@ -46,7 +50,7 @@ it('places a node without coordinates between its neighbours, and says so', () =
 });
 
 it('adds up parallel edges, and says so', () => {
-  expect(underlayOf(zoo(edge(0, 1), edge(1, 0)), 'bandwidth: 1Mbit')).toMatchObject({
+  expect(underlayOf(zoo(edge(0, 1), edge(1, 0)), 'bandwidth: 1Mbit, stretch: 1')).toMatchObject({
     links: { 'sao-paulo>a-1': { bitsPerSecond: 2e6 } },
     caveats: [expect.stringContaining('parallel edges')],
   });
