@@ -119,9 +119,22 @@ export interface Silence {
   readonly answeredMs?: number | undefined;
 }
 
+/** A change of a value, told without the value. */
+export interface Edit {
+  /** `command`, `entrypoint`, or an option such as `env` or `label`. */
+  readonly flag: string;
+  /** The name of the variable or label; else empty. */
+  readonly key: string;
+  readonly atMs: number;
+}
+
 /** What containers and services have in common. */
 export interface Runnable extends Item {
   readonly image: string;
+  /** Twelve digits of the image's id, or of a service's digest. Recordings up to 0.8.0 lack it. */
+  readonly imageId?: string | undefined;
+  /** In a recording: the values that last changed under this name, hidden ones too. A new recorder forgets them. */
+  readonly edits?: readonly Edit[];
   /** Empty if it is the image's. */
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];

@@ -104,6 +104,8 @@ export class Anonymizer implements Renamer {
       host: text(item.host),
       options: item.options.map(option),
       image: image && this.image(image),
+      imageId: item.imageId && this.name(item.imageId),
+      edits: item.edits?.map((edit) => ({ ...edit, key: text(edit.key) })),
       mode: mode && text(mode),
       startError: undefined,
       entrypoint: item.entrypoint?.map(text),

@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { appendWhole } from '@netreel/errors';
 import { type Cluster, type Item, KINDS, type Kind } from '../cluster.js';
 import { type Delta, deltaOf } from './delta.js';
+import type { SeenFrame } from './seen/seen.js';
 
 export const FORMAT = 2;
 
 /** One without changes shows that the recorder was running. */
-export interface Frame {
+export interface Frame extends SeenFrame {
   readonly atMs: number;
   /** Only in the first frame of a segment. */
   readonly format?: number;
@@ -27,6 +28,8 @@ export interface Frame {
 }
 
 export const HEARTBEAT_MS = 10_000;
+/** Between two frames that are further apart, nothing was recorded. */
+export const SILENCE_MS = 3 * HEARTBEAT_MS;
 const SEGMENT_MS = 3_600_000;
 
 export const segmentsIn = (folder: string): { readonly file: string; readonly startMs: number }[] =>

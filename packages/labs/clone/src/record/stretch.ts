@@ -5,7 +5,7 @@ import type { Cluster, Host } from '../cluster.js';
 import type { Machine } from '../host/machine.js';
 import { Fold, framesOf, lastRecorded } from './frames.js';
 import { withTrueMembers } from './membership.js';
-import { type Frame, HEARTBEAT_MS, segmentsIn } from './segments.js';
+import { type Frame, SILENCE_MS, segmentsIn } from './segments.js';
 
 export interface State {
   readonly atMs: number;
@@ -31,7 +31,6 @@ const ENGINE_ONLY = 'only its engine was recorded';
 
 const STATES_MAX = 10_000;
 const DAYS_MAX = 90;
-const SILENCE_MS = 3 * HEARTBEAT_MS;
 
 export const clockTime = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+/, '');
 

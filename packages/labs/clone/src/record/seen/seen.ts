@@ -1,0 +1,52 @@
+// What a recorder sees beside the states of a cluster: the outcomes of watched URLs, and the errors in logs.
+
+import type { Complaint } from '../../evidence/complaint-line.js';
+import type { LoggedError } from '../../evidence/error-line.js';
+import type { Outcome, WatchedAddress } from './outcome.js';
+
+export interface Span {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface WatchedUrl extends WatchedAddress {
+  /** When it was watched, oldest first. The first outcome of each is at `fromMs`, and none is `unwatched`. */
+  readonly spans: readonly (Span & { readonly outcomes: readonly Outcome[] })[];
+}
+
+/** Has one of `error`, `complaint`, `check` and `isServed`. */
+export interface LogEntry {
+  /** By the recorder's clock. */
+  readonly atMs: number;
+  readonly error?: LoggedError | undefined;
+  readonly complaint?: Complaint | undefined;
+  /** In the output of a failing health check. */
+  readonly check?: LoggedError | undefined;
+  /** A request was answered well: the first after an error, or the first for a path that had failed. */
+  readonly isServed?: boolean;
+  /** Stands for the path of the request, which is not kept. */
+  readonly request?: number | undefined;
+}
+
+export interface Seen {
+  readonly urls: readonly WatchedUrl[];
+  /** By the id of a container or service, oldest first. They begin some minutes before the stretch. */
+  readonly logs: ReadonlyMap<string, readonly LogEntry[]>;
+  /** When the recorder ran with `--with-logs`. `unread` has the ids of those whose logs it could not read. */
+  readonly logSpans: readonly (Span & { readonly unread: readonly string[] })[];
+}
+
+export interface StoredUrl extends WatchedAddress {
+  readonly outcomes: readonly Outcome[];
+  /** It has once answered without a login. */
+  readonly wasOpen?: boolean;
+}
+
+/** The part of a frame. Its times are its own, and can lie before or after the frame's. */
+export interface SeenFrame {
+  /** Those with new outcomes. A segment's first frame has all, and repeats the outcome that held before. */
+  readonly watched?: readonly StoredUrl[];
+  readonly logged?: Readonly<Record<string, readonly LogEntry[]>>;
+  /** With `--with-logs`: in a segment's first frame, and when it changes. */
+  readonly unreadLogs?: readonly string[];
+}
