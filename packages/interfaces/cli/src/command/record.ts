@@ -12,6 +12,7 @@ export interface RecordOptions extends ConnectionOptions, ServerOptions, Stretch
   readonly for?: number;
   readonly ring?: number;
   readonly dir?: string;
+  readonly watch?: readonly string[];
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
@@ -25,7 +26,10 @@ export async function recordCommand(
   const { targets, ...hosts } = await serversOf(context, urls, options);
   const [misplaced, reason] =
     targets.length === 0
-      ? [['for', 'ring'] as const, 'needs the URLs of engines, or --server']
+      ? [
+          ['for', 'ring', 'watch', 'withLogs'] as const,
+          'needs the URLs of engines, or --server; a replay uses what was recorded',
+        ]
       : [
           [
             'from',
@@ -35,7 +39,8 @@ export async function recordCommand(
           'belongs to a replay: give it to netreel record without URLs',
         ];
   const option = misplaced.find((name) => options[name] !== undefined);
-  if (option !== undefined) throw new UserError(EXIT.wrong, `--${option} ${reason}`);
+  if (option !== undefined)
+    throw new UserError(EXIT.wrong, `--${option.replace(/[A-Z]/g, '-$&').toLowerCase()} ${reason}`);
   if (options.html !== undefined) mustBeWritable(options.html);
   const stretch =
     targets.length === 0

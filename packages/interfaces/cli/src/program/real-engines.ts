@@ -16,27 +16,29 @@ export function addRealEngines(program: Command, context: CommandContext): void 
     .addOption(new Option('--up', 'start the clone as a live lab in the background').conflicts('json'))
     .addOption(hostState())
     .addOption(withLogs())
-    .option('--host-script', 'print the script that --with-host runs, and do nothing else')
-    .option('--pcap <[host=]file...>', 'packet captures from which to derive the traffic between containers')
-    .addOption(new Option('--no-workloads', 'do not generate traffic between containers').conflicts('pcap'))
+    .option('--host-script', 'only print the script that --with-host runs')
+    .option('--pcap <[host=]file...>', 'derive the traffic from these packet captures')
+    .addOption(new Option('--no-workloads', 'generate no traffic between containers').conflicts('pcap'))
     .action(async (urls: string[], options) =>
       (await import('../command/clone.js')).cloneCommand(context, urls, options),
     );
   const agree = addCommand(program, 'agree', 'diagnose', { runs: 'none', finishes: true })
     .argument('<url...>', URLS)
     .description('check that the hosts of a real swarm agree on names, addresses and services; only reads')
-    .option('--settle <duration>', 'report only differences that last this long (default: 10s)', ageMs)
+    .option('--settle <duration>', 'ignore differences shorter than this (default: 10s)', ageMs)
     .option('--json', 'print the result as one JSON object')
-    .addOption(new Option('--prometheus', 'print the result as Prometheus metrics').conflicts('json'))
+    .addOption(new Option('--prometheus', 'print Prometheus metrics').conflicts('json'))
     .action(async (urls: string[], options) =>
       (await import('../command/agree.js')).agreeCommand(context, urls, options),
     );
   const record = addCommand(program, 'record', 'replay')
-    .argument('[url...]', `${URLS}. Without URLs: replay what was recorded`)
-    .description('record the changes of a real cluster, and replay any period as a run; only reads')
-    .option('--for <duration>', 'stop recording after this long (default: at Ctrl-C)', positiveMs)
+    .argument('[url...]', `${URLS}. Without URLs: replay`)
+    .description("record a real cluster's changes, and replay any period as a run")
+    .option('--for <duration>', 'stop after this long (default: at Ctrl-C)', positiveMs)
     .option('--ring <duration>', 'keep only this much of the past, and do not replay at the end', positiveMs)
-    .option('--dir <folder>', 'folder of the recording (default: recording in the .netreel folder)')
+    .option('--watch <url>', 'request this http, https or tcp URL every second (repeatable)', repeated)
+    .addOption(withLogs())
+    .option('--dir <folder>', 'folder of the recording (default: .netreel/recording)')
     .option('--from <time>', 'start of the replay: 14:00, a date, or 30m before the recording ends')
     .option('--to <time>', 'end of the replay, in the same forms (default: end)')
     .option('--all', 'list harmless changes too')

@@ -67,12 +67,18 @@ export function complaintsIn(lines: readonly Line[], names: ReadonlySet<string>)
     return { atMs, text, ...requestIn(text) };
   });
   const good = read.filter(({ status }) => isGoodStatus(status));
-  return read.flatMap(({ atMs, text, path, status }) => {
-    const complaint = status > 0 ? ofStatus(text, status) : ofError(text, path !== undefined, names);
+  return read.flatMap(({ atMs, text, path }) => {
+    const complaint = complaintIn(text, names);
     if (complaint === undefined) return [];
     const later = good.filter((each) => each.atMs >= atMs - SKEW_MS);
     return later.some((each) => each.path === path) ? [] : { ...complaint, atMs, isFollowed: later.length > 0 };
   });
+}
+
+export function complaintIn(line: string, names: ReadonlySet<string>): Complaint | undefined {
+  const text = line.slice(0, LINE_LENGTH_MAX);
+  const { path, status } = requestIn(text);
+  return status > 0 ? ofStatus(text, status) : ofError(text, path !== undefined, names);
 }
 
 function ofStatus(line: string, status: number): Complaint | undefined {

@@ -39,6 +39,8 @@ export interface Log {
   readonly check?: LoggedError | undefined;
 }
 
+export type Finder = (line: string) => LoggedError | undefined;
+
 export const LINES = 300;
 const TASKS_MAX = 3;
 /** Over SSH each takes a login, and sshd and ufw refuse many at once. */
@@ -71,7 +73,7 @@ export async function readLogs(
         const names = hostNamesOf(directory, party);
         const find = finderFor(names, secrets);
         const bytes = await api.logTail?.(container.Id, LINES).catch(unlessRefused);
-        const lines = bytes && linesOf(textOf(bytes));
+        const lines = bytes && linesOf(bytes);
         const others = lines?.filter(({ text }) => !mayHoldError(text) || !find(text)) ?? [];
         const path = `/containers/${container.Id}/json`;
         const raw = party.health === 'unhealthy' ? await api.get<ApiContainer>(path) : undefined;
@@ -91,11 +93,11 @@ export async function readLogs(
 }
 
 /** A log driver or a socket proxy may refuse the request. */
-function unlessRefused(error: unknown): undefined {
+export function unlessRefused(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-function secretsOf({ containers, services }: Cluster): string {
+export function secretsOf({ containers, services }: Cluster): string {
   return [...containers, ...services]
     .flatMap((item) => valuesOf(item, 'env').map(splitPair))
     .map(([key, value]) => (isSecretKey(key) ? value : (/:\/\/[^:]*:(.*)@/.exec(value)?.[1] ?? '')))
@@ -103,19 +105,26 @@ function secretsOf({ containers, services }: Cluster): string {
     .toLowerCase();
 }
 
-function hostNamesOf(directory: Directory, party: Party): Set<string> {
+export function hostNamesOf(directory: Directory, party: Party): Set<string> {
   const declared = directory.declared(party).settings.flatMap(({ host }) => host ?? []);
   return new Set([...directory.names, ...declared, ...linksOf(party).keys()]);
 }
 
-function finderFor(names: ReadonlySet<string>, secrets: string): (line: string) => LoggedError | undefined {
+export function finderFor(names: ReadonlySet<string>, secrets: string): Finder {
   return (line) => {
     const error = errorIn(stripVTControlCharacters(line), names);
-    if (error?.host === undefined) return error;
-    const { host, port, failure } = error;
-    const isHarmless = names.has(host) || isIP(host) > 0 || host.length < 4;
-    return secrets.includes(isHarmless ? `${host}:${port}` : host) ? { failure } : error;
+    return error && namesSecret(error, names, secrets) ? { failure: error.failure } : error;
   };
+}
+
+export function namesSecret(
+  { host, port }: Pick<LoggedError, 'host' | 'port'>,
+  names: ReadonlySet<string>,
+  secrets: string,
+): boolean {
+  if (host === undefined) return false;
+  const isHarmless = names.has(host) || isIP(host) > 0 || host.length < 4;
+  return secrets.includes(isHarmless ? `${host}:${port}` : host);
 }
 
 /** The log of a container with a terminal has no frames, and begins with a time. */
@@ -124,8 +133,8 @@ function textOf(bytes: Buffer): string {
   return Buffer.concat(new FrameReader().take(bytes).map((frame) => frame.bytes)).toString();
 }
 
-function linesOf(log: string): Line[] {
-  return log
+export function linesOf(bytes: Buffer): Line[] {
+  return textOf(bytes)
     .split(/\r?\n/)
     .slice(-LINES - 1)
     .map((line) => ({
@@ -134,19 +143,22 @@ function linesOf(log: string): Line[] {
     }));
 }
 
-function errorsIn(lines: readonly Line[], find: (line: string) => LoggedError | undefined): TimedError[] {
-  const said = lines.map(({ text }) => text);
+function errorsIn(lines: readonly Line[], find: Finder): TimedError[] {
   const requests = lines.map(({ atMs, text }) => ({ atMs, ...requestIn(text.slice(0, LINE_LENGTH_MAX)) }));
-  return lines.flatMap(({ atMs, text }, place) => {
-    let error = mayHoldError(text) ? find(text) : undefined;
-    if (error && error.port === undefined) {
-      // A message may go on in indented lines, or follow the announcement of the attempt.
-      const rest = said.slice(place + 1, place + 3).filter((each) => /^\s+(?!at |File )\S/.test(each));
-      const attempt = /^connecting to .*/i.exec(said[place - 1] ?? '')?.[0];
-      error = find([attempt, said[place], ...rest].join(' ')) ?? error;
-    }
+  return lines.flatMap(({ atMs }, place) => {
+    const error = errorAt(lines, place, find);
     return error ? { ...error, atMs, isMended: isMended(requests[place]!, requests) } : [];
   });
+}
+
+export function errorAt(lines: readonly Line[], place: number, find: Finder): LoggedError | undefined {
+  const { text } = lines[place]!;
+  const error = mayHoldError(text) ? find(text) : undefined;
+  if (error === undefined || error.port !== undefined) return error;
+  // A message may go on in indented lines, or follow the announcement of the attempt.
+  const rest = lines.slice(place + 1, place + 3).filter((each) => /^\s+(?!at |File )\S/.test(each.text));
+  const attempt = /^connecting to .*/i.exec(lines[place - 1]?.text ?? '')?.[0];
+  return find([attempt, text, ...rest.map((each) => each.text)].join(' ')) ?? error;
 }
 
 type TimedRequest = ReturnType<typeof requestIn> & Pick<Line, 'atMs'>;

@@ -9,7 +9,7 @@ import type { Result } from './read-attempt.js';
 import { BODY_BYTES_MAX, HANDSHAKE_SECONDS, REQUEST_SECONDS, USER_AGENT } from './script.js';
 
 /** docker-proxy closes within this time if its container refuses. */
-const GREETING_MS = 1000;
+export const GREETING_MS = 1000;
 
 /** The name or address that `ssh` dials with these words. Undefined if it takes a jump host or a proxy. */
 export async function sshHostOf(words: readonly string[]): Promise<string | undefined> {
@@ -76,7 +76,10 @@ export function attemptFromHere(host: string, port: number, url: URL | undefined
   });
 }
 
-function redirection(asked: string, { statusCode = 0, headers: { location } }: IncomingMessage): Partial<Result> {
+export function redirection(
+  asked: string,
+  { statusCode = 0, headers: { location } }: IncomingMessage,
+): Partial<Result> {
   if (statusCode < 300 || statusCode >= 400 || !location || !URL.canParse(location, asked)) return {};
   const { href } = new URL(location, asked);
   if (href === asked) return { looped: true };

@@ -15,7 +15,7 @@ export interface EngineApi {
   /** Undefined if there is no such object. */
   get<T>(path: string, query?: Readonly<Record<string, string>>): Promise<T | undefined>;
   /** The last lines of a container's log, with their times, as the engine sends them. */
-  logTail?(container: string, lines: number): Promise<Buffer>;
+  logTail?(container: string, lines: number, sinceMs?: number): Promise<Buffer>;
 }
 
 export interface ApiInfo {

@@ -15,6 +15,7 @@ import {
 import {
   type Flags,
   healthOptions,
+  imageIdIn,
   imageName,
   isAnonymousVolume,
   isSet,
@@ -114,6 +115,7 @@ export function containerOf(raw: ApiContainer, image: ApiConfig, around: Surroun
     name: raw.Name.slice(1),
     host: around.host,
     image: imageName(config.Image ?? ''),
+    imageId: imageIdIn(raw.Image),
     entrypoint,
     command: unlessSame(config.Cmd, entrypoint.length > 0 ? [] : image.Cmd),
     options: [...settingOptions(raw, image), ...mounts.flatMap((mount) => mount ?? []).sort()],

@@ -75,3 +75,6 @@ export function imageName(reference: string): string {
         .replace(/:latest$/, '')
         .replace(/^docker\.io\/(library\/)?/, '');
 }
+
+/** The short form of an image's id, or of the digest in a reference. */
+export const imageIdIn = (text: string): string | undefined => /(?:^|sha256:)([\da-f]{12})[\da-f]{52}$/.exec(text)?.[1];

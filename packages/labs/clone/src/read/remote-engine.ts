@@ -75,9 +75,10 @@ export class RemoteEngine implements EngineApi {
     return this.json(await this.prefixOf(path), path, query);
   }
 
-  async logTail(container: string, lines: number): Promise<Buffer> {
+  async logTail(container: string, lines: number, sinceMs?: number): Promise<Buffer> {
     const path = `/containers/${container}/logs`;
-    const query = { stdout: '1', stderr: '1', timestamps: '1', tail: String(lines) };
+    const since: Query = sinceMs === undefined ? {} : { since: (sinceMs / 1000).toFixed(3) };
+    const query = { stdout: '1', stderr: '1', timestamps: '1', tail: String(lines), ...since };
     const request = this.requestFor(await this.prefixOf(path), path, query, 'all');
     const chunks: Buffer[] = [];
     let sizeBytes = 0;

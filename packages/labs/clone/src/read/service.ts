@@ -3,7 +3,17 @@
 import { csvRecord } from '@netreel/text';
 import type { Option, Service } from '../cluster.js';
 import { type ApiNetwork, type ApiService, type ApiSwarm, isServing, timeMs, withoutPrefix } from './api.js';
-import { type Flags, healthOptions, imageName, isSet, mountOption, option, optionsOf, those } from './options.js';
+import {
+  type Flags,
+  healthOptions,
+  imageIdIn,
+  imageName,
+  isSet,
+  mountOption,
+  option,
+  optionsOf,
+  those,
+} from './options.js';
 import { HEALTHCHECK, KNOWN, type Knowledge, MOUNT, known, unknownFields, usually } from './unknown-fields.js';
 
 export interface SwarmSurroundings extends ApiSwarm {
@@ -72,6 +82,7 @@ export function serviceOf(raw: ApiService, revision: number, around: SwarmSurrou
     name: spec.Name,
     host: '',
     image: imageName(container.Image),
+    imageId: imageIdIn(container.Image),
     entrypoint: container.Command ?? [],
     command: container.Args ?? [],
     createdMs: timeMs(raw.CreatedAt),

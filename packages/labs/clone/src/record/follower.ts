@@ -71,6 +71,10 @@ export class Follower {
     });
   }
 
+  get isAnswering(): boolean {
+    return !this.isLost && !this.watch.isCutOff;
+  }
+
   noteChange(atMs: number): void {
     this.changedMs = Math.min(this.changedMs ?? atMs, atMs);
     this.wake?.();

@@ -29,7 +29,9 @@ function frameOf(line: string, items: Map<string, Item>): Frame | undefined {
   try {
     const frame = JSON.parse(line) as Frame;
     if (!Number.isInteger(frame.atMs)) return undefined;
-    if ((frame.put ?? frame.edit) === undefined || (frame.format ?? FORMAT) > FORMAT) return frame;
+    if ((frame.format ?? FORMAT) > FORMAT) return frame;
+    if (!isSound(frame)) return undefined;
+    if ((frame.put ?? frame.edit) === undefined) return frame;
     const put = clusterOf((kind) => [
       ...(frame.put?.[kind] ?? []),
       ...(frame.edit?.[kind] ?? []).map(
@@ -46,6 +48,16 @@ function frameOf(line: string, items: Map<string, Item>): Frame | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** It may also throw for a frame that is not. */
+function isSound({ watched = [], logged = {}, unreadLogs = [] }: Frame): boolean {
+  const texts = unreadLogs.concat(watched.flatMap(({ name, scheme, host }) => [name, scheme, host]));
+  const lists = [...watched.map(({ outcomes }) => outcomes), ...Object.values(logged)];
+  return (
+    texts.every((text) => typeof text === 'string')
+    && lists.every((list) => list.every(({ atMs }) => Number.isFinite(atMs)))
+  );
 }
 
 /** Items, their lists and the cluster stay the same objects for as long as they do not change. */
@@ -84,12 +96,14 @@ export function lastRecorded(folder: string) {
   const fold = new Fold();
   let atMs: number | undefined;
   let sources: NonNullable<Frame['sources']> = {};
+  const openUrls = new Set<string>();
   for (const { file } of segmentsIn(folder).reverse()) {
     for (const frame of framesOf(file)) {
       fold.apply(frame);
+      for (const { name, wasOpen } of frame.watched ?? []) if (wasOpen) openUrls.add(name);
       [atMs, sources] = [frame.atMs, frame.sources ?? sources];
     }
     if (atMs !== undefined) break;
   }
-  return { atMs, sources, cluster: fold.cluster };
+  return { atMs, sources, openUrls, cluster: fold.cluster };
 }

@@ -10,10 +10,12 @@ import type { ApiInfo } from '../read/api.js';
 import { ClusterReader } from '../read/cluster-reader.js';
 import type { EngineReader } from '../read/engine-reader.js';
 import type { RemoteEngine } from '../read/remote-engine.js';
+import { Edits } from './edits.js';
 import { Follower, RETRY_MS, type Recording } from './follower.js';
 import { lastRecorded } from './frames.js';
 import type { HostWatch } from './host-watch.js';
 import { lockFolder } from './lock.js';
+import type { Witness } from './seen/seen.js';
 import { HEARTBEAT_MS, SegmentWriter } from './segments.js';
 
 export interface RecorderOptions extends Omit<HostOptions, 'hostState'> {
@@ -21,6 +23,9 @@ export interface RecorderOptions extends Omit<HostOptions, 'hostState'> {
   readonly ringMs?: number | undefined;
   /** How long it is going to record, and so how long it waits for space. */
   readonly forMs?: number | undefined;
+  /** The URLs to request. */
+  readonly watch?: readonly string[];
+  readonly withLogs?: boolean;
   readonly notice: (text: string) => void;
 }
 
@@ -35,6 +40,8 @@ export class ClusterRecorder {
   private readonly writer: SegmentWriter;
   private readonly followers = new Map<RemoteEngine, Follower>();
   private readonly hosts = new Map<RemoteEngine, HostWatch>();
+  private readonly witnesses: Witness[] = [];
+  private readonly edits = new Edits();
   private withHosts = (cluster: Cluster): Cluster => cluster;
   /** Those at the start. Otherwise a value would seem to change when the container that it names comes or goes. */
   private names: ReadonlySet<string> = new Set();
@@ -52,7 +59,7 @@ export class ClusterRecorder {
   ) {
     this.past = lastRecorded(options.folder);
     this.reader = new ClusterReader(this.past.cluster);
-    this.writer = new SegmentWriter(options.folder, options.ringMs);
+    this.writer = new SegmentWriter(options.folder, options.ringMs, this.witnesses);
   }
 
   /** Stores the first state. Without a ring, one of the engines has to answer now, and the disk needs space. */
@@ -75,7 +82,10 @@ export class ClusterRecorder {
     try {
       await Promise.all(this.remotes.map(async (remote) => (await this.followerOf(remote))?.run()));
       if (this.stored === undefined) throw this.absence!;
-      this.write(Date.now(), true);
+      const endMs = Date.now();
+      clearInterval(heartbeat);
+      await Promise.all(this.witnesses.map((witness) => witness.stop()));
+      this.write(endMs, true);
     } finally {
       clearInterval(heartbeat);
       await this.close();
@@ -85,6 +95,7 @@ export class ClusterRecorder {
   private async open(): Promise<void> {
     const { remotes, options, reader } = this;
     if (options.withHost === true) await this.watchHosts();
+    await this.startWitnesses();
     const infos = await Promise.all(remotes.map((remote) => unlessAway(remote.get<ApiInfo>('/info'))));
     if (options.ringMs === undefined && infos.every((info) => info instanceof UserError)) throw infos[0]!;
     for (const [place, remote] of remotes.entries()) {
@@ -105,7 +116,7 @@ export class ClusterRecorder {
     this.isStarting = false;
     if (this.followers.size === 0) return;
     this.names = namesIn(reader.cluster());
-    this.stored = redact(this.cluster(), this.names);
+    this.stored = this.redacted(Date.now());
     try {
       this.writer.write(Date.now(), this.stored);
     } catch (error) {
@@ -122,6 +133,25 @@ export class ClusterRecorder {
       this.hosts.set(remote, new HostWatch(remote, this.options, () => this.stored ?? this.cluster(), onChange));
     }
     this.withHosts = (cluster) => HostWatch.joined(cluster, [...this.hosts.values()]);
+  }
+
+  private async startWitnesses(): Promise<void> {
+    const { watch, withLogs, notice } = this.options;
+    if (withLogs === true) {
+      const { LogWatch } = await import('./seen/log-watch.js');
+      this.witnesses.push(
+        new LogWatch({
+          sources: () => this.followers.values(),
+          redacted: () => this.stored,
+          unredacted: () => this.reader.cluster(),
+          notice,
+        }),
+      );
+    }
+    if (watch !== undefined) {
+      const { UrlWatch } = await import('./seen/url-watch.js');
+      this.witnesses.push(new UrlWatch(watch, this.past.openUrls, notice));
+    }
   }
 
   /** An engine that the folder does not know joins the recording when it first answers. */
@@ -161,9 +191,14 @@ export class ClusterRecorder {
     return this.withHosts(this.reader.cluster());
   }
 
+  private redacted(atMs: number): Cluster {
+    const real = this.cluster();
+    return this.edits.marked(real, redact(real, this.names), atMs);
+  }
+
   private store(atMs: number): void {
     if (this.isStarting) return;
-    this.stored = redact(this.cluster(), this.names);
+    this.stored = this.redacted(atMs);
     this.write(atMs);
   }
 
@@ -185,6 +220,7 @@ export class ClusterRecorder {
 
   private async close(): Promise<void> {
     this.isOver = () => true;
+    await Promise.all(this.witnesses.map((witness) => witness.stop()));
     await Promise.all([...this.hosts.values()].map((host) => host.close()));
     this.unlock();
   }

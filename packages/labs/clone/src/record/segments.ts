@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { appendWhole } from '@netreel/errors';
 import { type Cluster, type Item, KINDS, type Kind } from '../cluster.js';
 import { type Delta, deltaOf } from './delta.js';
-import type { SeenFrame } from './seen/seen.js';
+import type { SeenFrame, Witness } from './seen/seen.js';
 
-export const FORMAT = 2;
+export const FORMAT = 3;
 
 /** One without changes shows that the recorder was running. */
 export interface Frame extends SeenFrame {
@@ -47,10 +47,14 @@ export class SegmentWriter {
   /** The JSON of each item as it was last written, by kind and id. */
   private readonly written = new Map<Kind, ReadonlyMap<string, string>>();
 
-  /** `ringMs`: how much of the past is kept at least. */
+  /**
+   * `ringMs`: how much of the past is kept at least. What `witnesses` see waits for the next frame, since a frame
+   * of its own would postdate a change that is still being read.
+   */
   constructor(
     private readonly folder: string,
     private readonly ringMs = Infinity,
+    private readonly witnesses: readonly Pick<Witness, 'take'>[] = [],
   ) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   }
@@ -73,6 +77,7 @@ export class SegmentWriter {
       ...((isNew || cluster !== this.last) && this.changes(cluster)),
       ...(missed === 0 ? {} : { missed }),
     };
+    for (const witness of this.witnesses) Object.assign(frame, witness.take(isNew || atMs - this.lastMs > SILENCE_MS));
     [this.last, this.hasNewSource] = [cluster, false];
     if (Object.keys(frame).length === 1 && !isLast && atMs - this.lastMs < HEARTBEAT_MS / 2) return;
     const startMs = isNew ? atMs : this.startMs!;

@@ -50,3 +50,11 @@ export interface SeenFrame {
   /** With `--with-logs`: in a segment's first frame, and when it changes. */
   readonly unreadLogs?: readonly string[];
 }
+
+/** Works beside the recorder's readings, which never wait for it. */
+export interface Witness {
+  /** What is new since the last call. With `isWhole`, a reader needs no earlier frame. */
+  take(isWhole: boolean): SeenFrame;
+  /** Ends within seconds, and may be called again. */
+  stop(): Promise<void>;
+}
