@@ -9,6 +9,7 @@ import { managingHost } from '../plan/swarm-steps.js';
 import { backendSwitches } from './backend-switches.js';
 import { type TimedStep, changesOf } from './changes.js';
 import { type Clock, creationSteps, healthSteps, lifeSteps, releaseSteps } from './container-changes.js';
+import { chainSteps } from './engine-chains.js';
 import { STATE_REACHED } from './moments.js';
 import type { Outage } from './outages.js';
 import { Restoration } from './restoration.js';
@@ -71,8 +72,9 @@ export function timelineOf(
       place,
       powered.filter((name) => !waiting.some(({ host }) => host === name)),
     );
+    const chains = chainSteps(before, states.at(-1)!, commands);
     const all = [
-      ...reserving.map((step) => ({ atMs: beginningsMs[place]!, step })),
+      ...[...reserving, ...chains].map((step) => ({ atMs: beginningsMs[place]!, step })),
       ...commands,
       ...[...tables, ...settlingSteps(states, place, powered, restoration), REACHED].map((step) => ({
         atMs: after.atMs,
