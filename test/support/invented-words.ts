@@ -21,11 +21,11 @@ export function inventedWords({ entries }: Story, folder: string): string[] {
   const told = entries
     .flatMap(({ change, effects }) => [
       change,
-      ...effects.flatMap(({ connections, cause, endedBy, laterCauses = [] }) => [
+      ...effects.flatMap(({ connections, cause, endedBy, causes = [] }) => [
         ...connections,
         cause,
         endedBy,
-        ...laterCauses.map(({ text }) => text),
+        ...causes.map(({ text }) => text),
       ]),
     ])
     .join('\n');

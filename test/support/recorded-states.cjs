@@ -175,7 +175,7 @@ function clusterOf({ containers, host, reads, ...own }) {
   };
 }
 
-/** `states` are pairs of a second and a description. Each call stands for one start of a recorder. */
+/** `states` are pairs of a second and a description, whose `frame` is stored as it is. Each call starts a recorder. */
 function writeRecording(folder, states) {
   const frames = [];
   let [before, lastS] = [{}, states[0][0]];
@@ -185,6 +185,7 @@ function writeRecording(folder, states) {
     const frame = {
       atMs: BEGAN_MS + 1000 * second,
       ...(frames.length === 0 && { format: 1, isResumed: true }),
+      ...description.frame,
       put: {},
       drop: {},
     };

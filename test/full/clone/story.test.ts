@@ -7,7 +7,7 @@ import { rulesetText } from '../../../packages/labs/clone/src/host/read-firewall
 import { Adjustments } from '../../../packages/labs/clone/src/plan/adjustments.js';
 import { planReplay } from '../../../packages/labs/clone/src/record/replay-plan.js';
 import { readStretch } from '../../../packages/labs/clone/src/record/stretch.js';
-import { differenceOf } from '../../../packages/labs/clone/src/story/differences.js';
+import { differencesOf } from '../../../packages/labs/clone/src/story/differences.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { inventedWords } from '../../support/invented-words.js';
@@ -106,7 +106,7 @@ const TOLD = [
   [400, /^in db: a firewall rule was added/, 'unknown', 'web → db:80', 10, /chain NOWHERE/],
   [450, /^host1: the host did not answer$/, 'unknown', 'web → db:80', 10, /has not seen that time/],
   [600, /^no change was seen$/, 'unknown', undefined, 20, /kernel counts failed connections of web/],
-  [700, /^db was created anew$/, 'exposed', 'db 6379/tcp', null, /^$/],
+  [700, /^db got the option --publish; db was created anew$/, 'exposed', 'db 6379/tcp', null, /^$/],
   [800, /^host1: the engine stopped/, 'broken', 'outside → web:8080', 20, /web is not running/],
   [900, /^host1: the host did not answer$/, 'broken', 'outside → host1:22', 60, /host1 is down/],
 ] as const;
@@ -187,8 +187,8 @@ it('names the last cause of an outage that goes on, after a real container came 
   expect(change).toBe('wiki-cache-1 left the network wiki_back');
   const lastCause = { atMs: story!.entries.at(-1)!.atMs, text: expect.stringMatching(/and not cache$/) };
   expect(effects).toMatchObject([
+    { connections: ['wiki-app-1 → cache:6379'], cause: lastCause.text, untilMs: null, lastCause },
     { connections: ['wiki-app-1 → wiki-cache-1:6379'], untilMs: lastCause.atMs },
-    { connections: ['wiki-app-1 → cache:6379'], cause: expect.stringMatching(/no network/), untilMs: null, lastCause },
     { connections: ['outside → wiki-cache-1:6379'], cause: expect.stringMatching(/does not publish/) },
   ]);
 }, 120_000);
@@ -196,7 +196,7 @@ it('names the last cause of an outage that goes on, after a real container came 
 describe('a real server that switches to nftables and back', () => {
   const folder = join(ROOT, 'test/recordings/recorder-nftables');
   const stretch = readStretch(folder, 0, Infinity);
-  const differences = stretch.states.map((state, place, all) => differenceOf(all[Math.max(0, place - 1)]!, state));
+  const differences = differencesOf(stretch.states);
 
   it("tells Docker's own changes apart from the loss of its table", () => {
     expect(differences.map(({ text }) => text)).toEqual(

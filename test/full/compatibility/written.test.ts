@@ -85,7 +85,7 @@ it('a recorder that ran on its own host tells a reboot, its own crash and a rese
   expect(told).toEqual(
     [
       /rule was added.* broken .*DOCKER-USER/,
-      /^web stopped . broken . web is not running/,
+      /^web stopped . broken . host1 was down/,
       /has rebooted.* broken . db is not running/,
       /nothing was recorded . unknown/,
       /nothing was recorded . broken . host1 was down for all or a part of that time/,

@@ -13,15 +13,23 @@ export interface StoryEffect {
   readonly kind: 'broken' | 'unknown' | 'exposed';
   /** Such as `app → db:5432`; for `exposed` such as `cache 6379/tcp`. Empty if no single connection is known. */
   readonly connections: readonly string[];
-  /** Empty for `exposed`. */
+  /** The one that lasted longest. Empty for `exposed`. */
   readonly cause: string;
+  /** All in order, if there were several. Stories up to 0.8.0 lack this and the next three. */
+  readonly causes?: readonly LaterCause[] | undefined;
+  /** It may begin some time after its change. */
+  readonly fromMs?: number;
+  /** What is known at an outage's `untilMs`: a success was seen, only its cause went away, or sight of it was lost. */
+  readonly ending?: 'success' | 'cause-gone' | 'lost' | undefined;
+  /** How often requests succeeded for a moment in between. */
+  readonly pauses?: number;
   /** Null if it lasts to the end of the replay. */
   readonly untilMs: number | null;
   /** The change that ended it. */
   readonly endedBy: string | null;
-  /** The causes that have taken the place of the first, in order. Stories up to 0.7.0 lack them. */
+  /** The causes that have taken the place of `cause`, in order. Stories up to 0.7.0 lack them. */
   readonly laterCauses?: readonly LaterCause[] | undefined;
-  /** The last of those, if the outage lasts to the end. */
+  /** The last of several causes, if the outage lasts to the end. */
   readonly lastCause?: LaterCause | undefined;
 }
 

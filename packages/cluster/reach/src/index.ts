@@ -41,7 +41,9 @@ export {
 export { RESTARTING_LABEL, STRANDED_LABEL } from './parties.js';
 export { SPARE_SUBNETS } from './explain/causes/broken-link.js';
 export { type DiagnosedConnection, type Diagnosis, type Finding, diagnose } from './diagnosis/diagnose.js';
-export { FAILURES, type Verdict } from './diagnosis/witness.js';
+export { FAILURES, type Verdict, troubleText } from './diagnosis/witness.js';
+export { judgeBy } from './diagnosis/connections.js';
+export { servesName } from './trace/upstreams.js';
 export { revive } from './trace/revive.js';
 export { probeCaveats } from './attempts/words.js';
 export { withServerAddress } from './trace/server-name.js';

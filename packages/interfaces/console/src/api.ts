@@ -59,7 +59,7 @@ export interface Growth {
 }
 
 /** The first message of a run that is followed; growths come after it. */
-export interface Outage extends Pick<StoryEffect, 'kind' | 'connections' | 'cause'> {
+export interface Outage extends Pick<StoryEffect, 'kind' | 'connections' | 'cause' | 'ending'> {
   readonly from: number;
   readonly until: number | null;
   readonly change: string;
@@ -78,6 +78,7 @@ export interface RunHead {
   /** Of a run that replays a recording. `beganMs` is the real time of moment 0, and `from` the recording's start. */
   readonly replay?: {
     readonly beganMs: number;
+    readonly unwatched?: readonly string[];
     readonly from: number;
     readonly isFork: boolean;
     readonly outages: readonly Outage[];

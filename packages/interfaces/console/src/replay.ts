@@ -10,18 +10,33 @@ export function replayHead({ beganMs, from, until, story, changes }: Replayed): 
   const outages = (story?.entries ?? []).flatMap(({ atMs, change, effects }) =>
     effects
       .filter(({ kind }) => kind !== 'exposed')
-      .map(({ kind, connections, cause, untilMs, lastCause, laterCauses = lastCause ? [lastCause] : [] }) => ({
-        // The tables show an outage once the steps of its change have ended.
-        from: Math.min(ends.get(momentAt(atMs)) ?? momentAt(atMs), momentAt(untilMs ?? Infinity)),
-        until: untilMs === null ? null : momentAt(untilMs),
-        kind,
-        connections,
-        cause,
-        laterCauses: laterCauses.map((each) => ({ at: momentAt(each.atMs), text: each.text })),
-        change,
-      })),
+      .map(
+        ({
+          kind,
+          connections,
+          cause,
+          fromMs = atMs,
+          untilMs,
+          ending,
+          lastCause,
+          laterCauses = lastCause ? [lastCause] : [],
+        }) => ({
+          // The tables show an outage once the steps of its change have ended.
+          from: Math.min(
+            Math.max(ends.get(momentAt(atMs)) ?? 0, ends.get(momentAt(fromMs)) ?? momentAt(fromMs)),
+            momentAt(untilMs ?? Infinity),
+          ),
+          until: untilMs === null ? null : momentAt(untilMs),
+          kind,
+          connections,
+          cause,
+          ending,
+          laterCauses: laterCauses.map((each) => ({ at: momentAt(each.atMs), text: each.text })),
+          change,
+        }),
+      ),
   );
-  return { beganMs, from, isFork: until < NEVER, outages };
+  return { beganMs, from, isFork: until < NEVER, outages, unwatched: story?.unwatched ?? [] };
 }
 
 export const changeLines = ({ changes }: Replayed): EventLine[] =>

@@ -76,8 +76,9 @@ export function Inspector() {
 }
 
 function Outages() {
-  const outages = replay.value?.outages ?? [];
-  if (outages.length === 0) return null;
+  const { outages = [], unwatched = [] } = replay.value ?? {};
+  const limits = unwatched.length > 0 && <p class="hint">{`${t('notWatched')}: ${unwatched.join('; ')}`}</p>;
+  if (outages.length === 0) return limits || null;
   return (
     <>
       <h2 class="bad">{t('outages')}</h2>
@@ -96,9 +97,11 @@ function Outages() {
                 </small>
               </div>
             ))}
+            {outage.ending && outage.ending !== 'success' && <small>{t('recoveryUnseen')}</small>}
           </li>
         ))}
       </ul>
+      {limits}
     </>
   );
 }

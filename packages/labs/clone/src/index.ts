@@ -7,4 +7,4 @@ export { type ConnectionOptions, type EngineTarget, withEngines } from './read/r
 export { ClusterRecorder } from './record/recorder.js';
 export { replayRecording } from './record/replay.js';
 export { recordedUntilMs } from './record/stretch.js';
-export { type Generated, flawsOf, isFaithful, reportLines } from './report.js';
+export { type Generated, fidelityLines, flawsOf, isFaithful, reportLines } from './report.js';

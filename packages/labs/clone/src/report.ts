@@ -127,22 +127,19 @@ export const isFaithful = ({ differences, failures }: Report): boolean => differ
 export const flawsOf = ({ differences, failures }: Report): string[] =>
   [...failures, ...differenceLines(differences)].map(printable);
 
-/** `most`: entries of each list. */
-export function reportLines(report: Report, most = Infinity): string[] {
-  const cut = (entries: readonly string[]): readonly string[] =>
-    entries.length <= most ? entries : [...entries.slice(0, most), `and ${entries.length - most} more`];
-  const section = (title: string, entries: readonly string[]): string[] =>
-    cut(entries).map((entry, place) => `${(place === 0 ? title : '').padEnd(12)}${entry}`);
-  const lists = (given: Lists): string[] =>
-    Object.entries(given).map(([key, each]) => `${key}: ${cut(each).join(', ')}`);
+const cut = (entries: readonly string[], most: number): readonly string[] =>
+  entries.length <= most ? entries : [...entries.slice(0, most), `and ${entries.length - most} more`];
+
+const sectionOf =
+  (most: number) =>
+  (title: string, entries: readonly string[]): string[] =>
+    cut(entries, most).map((entry, place) => printable(`${(place === 0 ? title : '').padEnd(12)}${entry}`));
+
+/** How well the lab matches the server. `most`: entries of each list. */
+export function fidelityLines(report: Report, most: number): string[] {
+  const section = sectionOf(most);
   const { facts, differences, swarmAddresses, reassigned } = report;
   return [
-    ...section('read', [
-      Object.entries(report.counts)
-        .filter(([, count]) => count > 0)
-        .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`)
-        .join(', '),
-    ]),
     ...section('equal', [
       `${facts - differences.length} of ${facts} facts${
         swarmAddresses === 0
@@ -153,13 +150,28 @@ export function reportLines(report: Report, most = Infinity): string[] {
     ...section('different', differenceLines(differences)),
     ...section('failed', report.failures),
     ...section('gaps', report.gaps),
-    ...section('reassigned', differenceLines(reassigned)),
+  ];
+}
+
+export function reportLines(report: Report, most = Infinity): string[] {
+  const section = sectionOf(most);
+  const lists = (given: Lists): string[] =>
+    Object.entries(given).map(([key, each]) => `${key}: ${cut(each, most).join(', ')}`);
+  return [
+    ...section('read', [
+      Object.entries(report.counts)
+        .filter(([, count]) => count > 0)
+        .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`)
+        .join(', '),
+    ]),
+    ...fidelityLines(report, most),
+    ...section('reassigned', differenceLines(report.reassigned)),
     ...section('stand-ins', report.standIns),
     ...section('hidden', lists(report.hidden)),
     ...section('not cloned', lists(report.notCloned)),
     ...section('not visible', ['files and programs', ...report.unseen]),
     ...section('traffic', report.traffic),
-  ].map(printable);
+  ];
 }
 
 /** A difference that lasts is listed once, with the time at which it was first seen. */

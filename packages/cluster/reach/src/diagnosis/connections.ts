@@ -114,7 +114,7 @@ export function checkConnections(exam: Examination): { checked: Checked[]; skipp
 }
 
 /** Sets what the copy has found against all that the server shows of that connection. */
-function judgeBy(evidence: Evidence, scene: Scene) {
+export function judgeBy(evidence: Evidence, scene: Scene) {
   const shown = connectionsBySender(evidence, scene);
   const { probe } = evidence;
   return <Found extends Asked & Followed>(from: string, found: Found): Found & Witnessed => {

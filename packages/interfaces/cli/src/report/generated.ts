@@ -1,7 +1,7 @@
 // Writes a scenario that was generated from a real cluster, and prints its report.
 
 import { existsSync } from 'node:fs';
-import { type Generated, isFaithful, reportLines } from '@netreel/clone';
+import { type Generated, fidelityLines, isFaithful, reportLines } from '@netreel/clone';
 import { mustBeWritable, writeUserFile, EXIT } from '@netreel/errors';
 import type { CommandContext } from '../command/context.js';
 import { storyLines } from './story/text.js';
@@ -15,6 +15,7 @@ export interface OutputOptions {
 
 /** The head of the file lists all of them. */
 const ENTRIES_SHOWN = 8;
+const FLAWS_SHOWN = 3;
 
 /** Users edit these files, so only one that they name is overwritten. Returns the file's name. */
 export async function writeGenerated(
@@ -37,10 +38,11 @@ export async function writeGenerated(
     json === true
       ? `${JSON.stringify({ file, ...report })}\n`
       : [
-          ...reportLines(report, ENTRIES_SHOWN),
+          ...(report.story
+            ? [...storyLines(report.story, all, report.gaps.length), '', ...fidelityLines(report, FLAWS_SHOWN)]
+            : reportLines(report, ENTRIES_SHOWN)),
           `scenario    ${file}, which begins with the full report`,
           `run         ${report.run}`,
-          ...(report.story ? ['', ...storyLines(report.story, all, report.gaps.length)] : []),
           '',
         ].join('\n'),
   );

@@ -8,9 +8,9 @@ import { type Directory, MINUTE_MS, type Party, composeLabel, isActive, isSamePr
 export type Symptom = Omit<Trouble, 'name'>;
 
 /** Success, SIGINT, SIGKILL and SIGTERM: what `docker stop` and Ctrl-C leave. */
-const STOP_CODES = [0, 130, 137, 143];
+export const STOP_CODES = [0, 130, 137, 143];
 /** Docker takes a container that has run this long for started. */
-const STABLE_MS = 10_000;
+export const STABLE_MS = 10_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 export const RECENT_MS = 15 * MINUTE_MS;
 

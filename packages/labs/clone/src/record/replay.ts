@@ -8,7 +8,7 @@ import { type Comparison, compare } from '../compare.js';
 import { Adjustments } from '../plan/adjustments.js';
 import { Anonymizer } from '../privacy/anonymize.js';
 import { type Generated, inventoryOf, totalOf } from '../report.js';
-import { differenceOf } from '../story/differences.js';
+import { differencesOf } from '../story/differences.js';
 import { storyOf } from '../story/story.js';
 import { type RunContext, tryScenario } from '../trial.js';
 import type { TimedStep } from './changes.js';
@@ -16,6 +16,7 @@ import { checkStates } from './check-states.js';
 import { isLeaderless, lacksMajority, withoutPhantoms } from './membership.js';
 import { momentsOf } from './moments.js';
 import { TOLERANCE_MS, planReplay } from './replay-plan.js';
+import { readSeen } from './seen/read-seen.js';
 import { type State, clockTime, readStretch } from './stretch.js';
 
 export interface ReplayOptions extends PlanOptions {
@@ -35,13 +36,10 @@ const MINUTE_MS = 60_000;
 
 export async function replayRecording(context: RunContext, options: ReplayOptions): Promise<Generated> {
   const anonymizer = options.anonymous === true ? new Anonymizer() : undefined;
-  const recorded = readStretch(
-    options.folder,
-    options.fromMs,
-    options.toMs,
-    (items) => anonymizer?.cluster(items) ?? items,
-  );
-  const differences = recorded.states.map((state, place, all) => differenceOf(all[Math.max(0, place - 1)]!, state));
+  const { folder, fromMs, toMs } = options;
+  const recorded = readStretch(folder, fromMs, toMs, (items) => anonymizer?.cluster(items) ?? items);
+  const differences = differencesOf(recorded.states);
+  const seen = readSeen(folder, recorded.states[0]!.atMs, recorded.endMs, anonymizer);
   const stretch = { ...recorded, states: withoutRestarts(recorded.states) };
   const adjustments = new Adjustments(stretch.states.map(({ cluster }) => cluster));
   const subnets = subnetsOf(options, anonymizer);
@@ -80,7 +78,7 @@ export async function replayRecording(context: RunContext, options: ReplayOption
       const moments = momentsOf(states, results);
       const check = setups.length === 0 ? undefined : await checkStates(opened, states, setups, moments);
       if (check?.isUnmarked && number < TRIALS_MAX) return undefined;
-      const story = await storyOf(opened, recorded.states, differences, moments, stretch.endMs);
+      const story = await storyOf(opened, recorded, differences, moments, seen);
       const firsts = moments.filter(({ lateNs }) => lateNs === 0);
       await keepStory(opened.seeker, { story, reached: firsts.map(({ place, at }) => [states[place]!.atMs, at]) });
       const total = totalOf(comparisons);

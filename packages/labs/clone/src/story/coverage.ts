@@ -3,7 +3,10 @@
 import { listOf } from '@netreel/reach';
 import type { Story } from '@netreel/sim';
 import { type Cluster, labelOf } from '../cluster.js';
-import type { State } from '../record/stretch.js';
+import type { Seen, Span } from '../record/seen/seen.js';
+import type { Stretch } from '../record/stretch.js';
+import type { Difference } from './differences.js';
+import { SERIES_MAX } from './logged-outages.js';
 import type { Track } from './tracks.js';
 import type { WatchedKind } from './watched.js';
 
@@ -15,12 +18,18 @@ const NOUNS: Readonly<Record<WatchedKind, readonly [one: string, several: string
   'guessed': ['server without a known client', 'servers without a known client'],
 };
 
+/** A recorder reads its engines before it makes the first request. */
+const WARM_UP_MS = 10_000;
+
 const counted = (count: number, [one, several]: readonly [string, string]): string[] =>
   count === 0 ? [] : [`${count} ${count === 1 ? one : several}`];
 
 export function coverageOf(
-  states: readonly State[],
+  { states, endMs }: Stretch,
+  differences: readonly Difference[],
   tracks: readonly Track[],
+  { urls, logSpans }: Seen,
+  areLogsCut: boolean,
 ): Pick<Story, 'watched' | 'unwatched' | 'isPartial'> {
   // The copy is wrong about a connection that was seen in use and never works there.
   const isJudged = ({ watched: { kind }, samples }: Track): boolean =>
@@ -37,21 +46,39 @@ export function coverageOf(
     hosts.filter(({ contact, machine }) => contact === 'unread' || !machine).map(labelOf),
   );
   const checks = distinct(({ containers }) => containers.filter(({ health }) => health).map(labelOf));
+  const lapse = (name: string, spans: readonly Span[]): string[] => {
+    const missedMs = spans.reduce((rest, { fromMs, toMs }) => rest - (toMs - fromMs), endMs - states[0]!.atMs);
+    return missedMs > WARM_UP_MS || spans.length === 0 ? [`${name} for ${Math.round(missedMs / 1000)} s`] : [];
+  };
+  const lapses = urls.flatMap(({ name, spans }) => lapse(name, spans));
+  // New settings can break a program without any trace in the network.
+  const isUntested =
+    urls.length === 0 && differences.some(({ sentences }) => sentences.some(({ role }) => role === 'setting'));
+  const closed = new Set(logSpans.flatMap((span) => span.unread));
+  const mute = distinct(({ containers, services }) =>
+    [...containers, ...services].filter(({ id }) => closed.has(id)).map(labelOf),
+  );
   return {
     watched: [
+      ...urls.filter(({ spans }) => spans.length > 0).map(({ name }) => name),
       ...Object.entries(NOUNS).flatMap(([kind, nouns]) =>
         counted(judged.filter(({ watched }) => watched.kind === kind).length, nouns),
       ),
       ...counted(checks.length, ['health check', 'health checks']),
       ...counted(distinct(({ services }) => services.map(labelOf)).length, ['service', 'services']),
       ...counted(distinct(({ nodes }) => nodes.map(labelOf)).length, ['node', 'nodes']),
+      ...(logSpans.length > 0 ? ['the errors in logs'] : []),
     ],
     unwatched: [
       ...(unread.length > 0 ? [`the firewall, routes and sockets of ${listOf(unread, 4)}`] : []),
       ...(unjudged.length > 0 ? [`${listOf(unjudged, 4)}, which the copy cannot follow`] : []),
-      'what programs answer',
+      ...lapses,
+      `what programs answer ${urls.length > 0 ? 'at other URLs' : '(record with --watch URL)'}`,
+      ...(logSpans.length > 0 ? lapse('logs', logSpans) : ['logs (record with --with-logs)']),
+      ...(mute.length > 0 ? [`the logs of ${listOf(mute, 4)}`] : []),
+      ...(areLogsCut ? [`all but the ${SERIES_MAX} longest series of errors in logs`] : []),
       'packets of clients that never reach a host',
     ],
-    isPartial: unread.length + unjudged.length > 0,
+    isPartial: unread.length + unjudged.length + lapses.length > 0 || isUntested,
   };
 }

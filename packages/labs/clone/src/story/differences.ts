@@ -2,22 +2,13 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { listOf } from '@netreel/reach';
-import {
-  type Cluster,
-  type Container,
-  type Host,
-  type Runnable,
-  type Service,
-  byId,
-  isUp,
-  labelOf,
-} from '../cluster.js';
-import { addressesOf } from '../evidence/directory.js';
+import { type Cluster, type Container, type Host, type Service, byId, isUp, labelOf } from '../cluster.js';
+import { STOP_CODES } from '../evidence/troubles.js';
 import { bridgeOf, bridgesOf } from '../host/bridges.js';
 import { backendOf } from '../host/firewall-backend.js';
-import { namesOf } from '../privacy/redact.js';
 import { changesOf } from '../record/changes.js';
 import type { State } from '../record/stretch.js';
+import { namesAndAddresses as endsOf, settingChanges } from './setting-differences.js';
 import { swarmChanges } from './swarm-differences.js';
 import { type Sentence, socketChanges, tableChanges } from './table-differences.js';
 
@@ -31,10 +22,16 @@ export interface Difference {
 }
 
 const SENTENCES_SHOWN = 3;
+/** Compose creates a container under such a name, until it has removed the one that it replaces. */
+const INTERIM_NAME = /^[\da-f]{12}_/;
 
-const endsOf = (item: Runnable): string[] => [labelOf(item), ...namesOf(item), ...addressesOf(item)];
+/** The one that leads to each state. */
+export const differencesOf = (states: readonly State[]): Difference[] =>
+  settingChanges(states).map((settings, place) =>
+    differenceOf(states[Math.max(0, place - 1)]!, states[place]!, settings),
+  );
 
-export function differenceOf(earlier: State, later: State): Difference {
+function differenceOf(earlier: State, later: State, settings: readonly Sentence[]): Difference {
   const isSameSight = earlier.hasInsides === later.hasInsides;
   const comparable = ({ cluster }: State): Cluster => (isSameSight ? cluster : withoutInsides(cluster));
   const [before, after] = [comparable(earlier), comparable(later)];
@@ -45,6 +42,7 @@ export function differenceOf(earlier: State, later: State): Difference {
     ...[...networks.added, ...networks.removed].map(bridgeOf),
   ]);
   const sentences = [
+    ...settings,
     ...changesOf(before.hosts, after.hosts).kept.flatMap(([old, now]) =>
       hostChanges(old, now, dockers, bridgesOf(after, now.name)).map((each) => ({
         ...each,
@@ -110,25 +108,42 @@ function containerChanges(before: Cluster, after: Cluster): Sentence[] {
   const isNamesake = (one: Container) => (other: Container) => labelOf(one) === labelOf(other);
   return [
     ...removed.map((old) => ({
-      text: added.some(isNamesake(old)) ? '' : `${old.name} was removed`,
+      text: added.some(isNamesake(old))
+        ? ''
+        : `${old.name} was ${after.containers.some(isNamesake(old)) ? 'created anew' : 'removed'}`,
       ends: endsOf(old),
+      role: old.status === 'running' && !added.some(isNamesake(old)) ? ('stop' as const) : undefined,
     })),
     ...added.map((now) => ({
-      text:
-        `${now.name} was `
-        + `${removed.some(isNamesake(now)) ? 'created anew' : isUp(now) ? 'created and started' : 'created'}`,
+      text: INTERIM_NAME.test(now.name)
+        ? ''
+        : `${now.name} was ${removed.some(isNamesake(now)) ? 'created anew' : isUp(now) ? 'created and started' : 'created'}`,
       ends: endsOf(now),
     })),
     ...kept.flatMap(([old, now]) =>
-      lifeChanges(old, now).map((text) => ({ text: `${now.name} ${text}`, ends: [...endsOf(old), ...endsOf(now)] })),
+      lifeChanges(old, now).map((text) => ({
+        text: `${now.name} ${text}`,
+        ends: [...endsOf(old), ...endsOf(now)],
+        role: roleOf(old, now),
+      })),
     ),
   ];
+}
+
+function roleOf(old: Container, now: Container): Sentence['role'] {
+  if (isUp(old) && !isUp(now)) return STOP_CODES.includes(now.exitCode) && !now.ending ? 'stop' : 'result';
+  const isUntouched = isDeepStrictEqual(
+    [old.status, old.startedMs, old.endpoints],
+    [now.status, now.startedMs, now.endpoints],
+  );
+  return isUntouched || now.restarts > old.restarts ? 'result' : undefined;
 }
 
 function lifeChanges(old: Container, now: Container): string[] {
   const [was, is] = [isUp(old), isUp(now)];
   if (now.status === 'restarting')
     return old.status === now.status ? [] : [`exited with status ${now.exitCode}, and is restarting`];
+  if (was && !is && now.ending === 'out-of-memory') return ['was killed for lack of memory'];
   if (was && !is)
     return [now.finishedMs > old.finishedMs && now.exitCode !== 0 ? `exited with status ${now.exitCode}` : 'stopped'];
   if (is && (!was || now.startedMs !== old.startedMs)) return [old.status === 'running' ? 'restarted' : 'started'];
@@ -140,7 +155,7 @@ function lifeChanges(old: Container, now: Container): string[] {
     );
   const [left, joined] = [networksOf(old, now), networksOf(now, old)];
   return [
-    old.name !== now.name && `was renamed from ${old.name}`,
+    old.name !== now.name && !INTERIM_NAME.test(old.name) && `was renamed from ${old.name}`,
     is && old.status !== now.status && (now.status === 'paused' ? 'was paused' : 'was unpaused'),
     left && `left the network ${left}`,
     joined && `joined the network ${joined}`,
@@ -160,7 +175,7 @@ function serviceChanges(before: Cluster, after: Cluster): Sentence[] {
     ...removed.map((each) => sentence('was removed', each)),
     ...added.map((each) => sentence('was created', each)),
     ...kept.flatMap(([old, now]) => {
-      const own = (text: string): Sentence => sentence(text, old, now);
+      const own = (text: string): Sentence => ({ ...sentence(text, old, now), role: 'result' });
       const [was, is] = [old.tasks.length, now.tasks.length];
       const isUpdated = !isDeepStrictEqual(
         [old.revision, old.options, old.endpoints],

@@ -3,7 +3,7 @@
 import { type Runnable, type Silence, labelOf } from '../cluster.js';
 import { addressesOf } from '../evidence/directory.js';
 import { SAME_TIME_MS, type State } from '../record/stretch.js';
-import { type Edge, type Period, START_MS, endMsOf } from './periods.js';
+import { type Edge, type Period, START_MS, endMsOf, partiesOf } from './periods.js';
 import type { Track } from './tracks.js';
 
 /** After a longer pause between attempts, nothing shows when the peer came back. */
@@ -37,7 +37,7 @@ function silencesIn(states: readonly State[]): { client: string; silence: Silenc
 function withSilence(periods: readonly Period[], track: Track, silence: Silence, states: readonly State[]): Period[] {
   const { address, lastMs, answeredMs } = silence;
   const firstMs = Math.max(silence.firstMs, states[0]!.atMs);
-  const { label, ends } = track.watched;
+  const { ends } = track.watched;
   const overlapping = periods.filter(
     (each) =>
       each.kind === 'broken' && each.start.atMs < lastMs + SAME_TIME_MS && endMsOf(each) > firstMs - SAME_TIME_MS,
@@ -58,11 +58,18 @@ function withSilence(periods: readonly Period[], track: Track, silence: Silence,
   const isRefuted = answeredMs !== undefined && last !== undefined && endMsOf(last) > answeredMs + SAME_TIME_MS;
   const causes = overlapping.flatMap((each) => each.causes);
   const renewed = isRefuted ? causes.filter(({ atMs, isRecorded }) => isRecorded && atMs > answeredMs) : [];
+  const end =
+    !endsLater && !isRefuted
+      ? last.end
+      : untilMs === undefined
+        ? lossOf(silence, ends, states)
+        : { atMs: untilMs, ends };
+  const isAnswered = end && answeredMs !== undefined && answeredMs - end.atMs < ATTEMPTS_APART_MS;
   const joined: Period = {
     kind: 'broken',
-    label,
+    ...partiesOf(track.watched),
     start: beginsEarlier ? start : first.start,
-    end: !endsLater && !isRefuted ? last.end : untilMs === undefined ? undefined : { atMs: untilMs, ends },
+    end: isAnswered ? { ...end, sight: 'success' } : end,
     causes: [
       ...(beginsEarlier ? [{ atMs: start.atMs, text: firstText! }] : []),
       ...causes.filter(({ atMs }, index) => index === 0 || !isRefuted || atMs < answeredMs),
@@ -73,6 +80,16 @@ function withSilence(periods: readonly Period[], track: Track, silence: Silence,
   return [...periods.filter((each) => !overlapping.includes(each)), joined, ...rest].sort(
     (a, b) => a.start.atMs - b.start.atMs,
   );
+}
+
+/** A client that ends takes its unanswered attempts with it. */
+function lossOf({ firstMs, lastMs }: Silence, ends: Edge['ends'], states: readonly State[]): Edge | undefined {
+  const shown = states.map(
+    (state) =>
+      state.atMs >= lastMs && itemsOf(state).some(({ silences }) => silences?.some((each) => each.firstMs === firstMs)),
+  );
+  const place = shown.lastIndexOf(true) + 1;
+  return place > 0 && place < states.length ? { atMs: states[place]!.atMs, place, ends, sight: 'lost' } : undefined;
 }
 
 /** The change by which the server gave up the address that its client goes on calling. */

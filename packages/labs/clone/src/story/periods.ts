@@ -3,6 +3,7 @@
 import type { LaterCause, StoryEffect } from '@netreel/sim';
 import { SAME_TIME_MS } from '../record/stretch.js';
 import type { Sample, Track } from './tracks.js';
+import type { Watched } from './watched.js';
 
 /** A beginning or an end. */
 export interface Edge {
@@ -11,12 +12,22 @@ export interface Edge {
   readonly place?: number | undefined;
   /** Picks the sentences of that change. */
   readonly ends: readonly string[];
+  /** A program has answered, so a change of the network is no suspect. */
+  readonly isOfProgram?: boolean;
+  /** Of an end at which more is known than that the cause went away. */
+  readonly sight?: StoryEffect['ending'];
 }
 
 export interface Period {
   readonly kind: StoryEffect['kind'];
   /** Empty if it is about no single connection. */
   readonly label: string;
+  /** The labels of the containers or services at its ends, if it is known to fail. */
+  readonly client?: string | undefined;
+  readonly server?: string | undefined;
+  /** Nothing shows that anybody makes this connection. */
+  readonly isGuess?: boolean;
+  readonly pauses?: number;
   start: Edge;
   /** Absent if it lasts to the end. */
   end?: Edge | undefined;
@@ -49,7 +60,14 @@ export function periodsOf(track: Track): Period[] {
   return [...[...outages, ...unknowns].filter(isTold), ...exposureOf(track)];
 }
 
-function outagesOf({ watched: { label }, samples }: Track): Period[] {
+export const partiesOf = ({ label, kind, from, door, server }: Watched) => ({
+  label,
+  client: door === undefined ? from : undefined,
+  server,
+  isGuess: kind === 'guessed' || kind === 'way-out',
+});
+
+function outagesOf({ watched, samples }: Track): Period[] {
   const outages: Period[] = [];
   let open: Period | undefined;
   let lastBroken: Sample | undefined;
@@ -57,7 +75,9 @@ function outagesOf({ watched: { label }, samples }: Track): Period[] {
     const { state, atMs, cause: text } = sample;
     if (state === 'broken') {
       if (open === undefined)
-        outages.push((open = { kind: 'broken', label, start: startOf(sample, samples[index - 1]), causes: [] }));
+        outages.push(
+          (open = { kind: 'broken', ...partiesOf(watched), start: startOf(sample, samples[index - 1]), causes: [] }),
+        );
       if (open.causes.at(-1)?.text !== text) open.causes.push({ atMs, text, isRecorded: sample.isRecorded ?? false });
       lastBroken = sample;
     } else if (open !== undefined && isEnd(sample, lastBroken!, samples[index + 1])) {
@@ -80,12 +100,15 @@ function startOf(sample: Sample, before: Sample | undefined): Edge {
   return before.place === sample.place ? edgeOf(before) : { ...edgeOf(sample), place: undefined };
 }
 
-function unknownsOf({ watched: { label }, samples }: Track): Period[] {
+function unknownsOf({ watched, samples }: Track): Period[] {
   return samples.flatMap((sample, index): Period[] => {
     if (sample.state !== 'unknown' || samples[index - 1]?.state === 'unknown') return [];
-    const next = samples.slice(index).find(({ state }) => state !== 'unknown');
-    const causes = [{ atMs: sample.atMs, text: sample.cause }];
-    return [{ kind: 'unknown', label, start: edgeOf(sample), end: next && edgeOf(next), causes }];
+    const length = samples.slice(index).findIndex(({ state }) => state !== 'unknown');
+    const own = samples.slice(index, length < 0 ? undefined : index + length);
+    const next = samples[index + own.length];
+    const causes = own.map(({ atMs, cause: text, isRecorded = false }) => ({ atMs, text, isRecorded }));
+    const subject = own.some(({ isRecorded }) => isRecorded) ? partiesOf(watched) : { label: watched.label };
+    return [{ kind: 'unknown', ...subject, start: edgeOf(sample), end: next && edgeOf(next), causes }];
   });
 }
 

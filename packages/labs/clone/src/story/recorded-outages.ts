@@ -3,6 +3,7 @@
 import { type Cluster, type Service, labelOf, valuesOf } from '../cluster.js';
 import { hasLeft, isLeaderless, lacksMajority } from '../record/membership.js';
 import type { State } from '../record/stretch.js';
+import type { CrashLoops } from './crash-loops.js';
 import { type Period, START_MS, lengthMs } from './periods.js';
 
 /** What is wrong in one state. */
@@ -16,14 +17,20 @@ interface Fact {
   readonly isStart?: boolean;
 }
 
-export function recordedOutages(states: readonly State[]): Period[] {
+export function recordedOutages(states: readonly State[], loops: CrashLoops): Period[] {
   const periods: { period: Period; fact: Fact }[] = [];
   const open = new Map<string, Period>();
   const hasRun = new Set<string>();
   for (const [place, { atMs, cluster }] of states.entries()) {
-    const facts = factsOf(cluster, hasRun);
+    const facts = factsOf(cluster, hasRun, loops);
     for (const [text, period] of open) {
-      if (!facts.some((fact) => fact.text === text) && open.delete(text)) period.end = { ...period.start, atMs, place };
+      if (!facts.some((fact) => fact.text === text) && open.delete(text))
+        period.end = {
+          ...period.start,
+          atMs,
+          place,
+          sight: isWell(cluster, period.start.ends) ? 'success' : undefined,
+        };
     }
     for (const fact of facts.filter(({ text }) => !open.has(text))) {
       let first = place;
@@ -40,7 +47,15 @@ export function recordedOutages(states: readonly State[]): Period[] {
     .map(({ period }) => period);
 }
 
-function factsOf(cluster: Cluster, hasRun: ReadonlySet<string>): Fact[] {
+/** A leader, a ready node and a passed check are successes. A task that runs, or a new container, may not serve. */
+const isWell = ({ nodes, containers }: Cluster, names: readonly string[]): boolean =>
+  names.every((name) =>
+    [...nodes.filter(({ isDown }) => !isDown), ...containers.filter(({ health }) => health === 'healthy')].some(
+      (each) => each.name === name,
+    ),
+  );
+
+function factsOf(cluster: Cluster, hasRun: ReadonlySet<string>, loops: CrashLoops): Fact[] {
   const { hosts, nodes, services, containers } = cluster;
   const isLost = (name: string) => (state: Cluster) =>
     state.hosts.some((host) => host.name === name && host.contact === 'lost');
@@ -50,7 +65,7 @@ function factsOf(cluster: Cluster, hasRun: ReadonlySet<string>): Fact[] {
       .filter(({ name, isDown, availability }) => isDown && availability !== 'drain' && !hasLeft(cluster, name))
       .map(({ name }) => ({ text: `the node ${name} is down`, ends: [name], wasComing: isLost(name) })),
     ...services
-      .filter(lacksTasks)
+      .filter((each) => lacksTasks(each) || loops.has(each))
       .map(({ id, name }) => ({
         text: `the service ${name} has no running task`,
         ends: [name],

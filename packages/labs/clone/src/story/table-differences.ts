@@ -13,6 +13,8 @@ export interface Sentence {
   readonly text: string;
   /** The names and addresses whose connections it can change; absent for all. */
   readonly ends?: readonly string[] | undefined;
+  /** A new `setting` may follow a `stop`, and may show only later in a `result`, such as a crash. */
+  readonly role?: 'setting' | 'stop' | 'result' | undefined;
   /** The node or service whose tasks the swarm ends after this change. */
   readonly endsTasksOf?: string;
   /** It tells of tasks that have ended, and these are their service and their nodes. */

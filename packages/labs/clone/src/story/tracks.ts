@@ -1,17 +1,18 @@
 // Follows the watched connections through a replay, and traces those that each recorded change can concern.
 
 import { isDeepStrictEqual } from 'node:util';
-import { copierOf } from '@netreel/lab';
-import { traceStates } from '@netreel/reach';
-import { MILLISECOND } from '@netreel/sim';
+import { type Evidence, MILLISECOND } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { type Host, isUp } from '../cluster.js';
+import { type Host, isUp, labelOf, valuesOf } from '../cluster.js';
 import { Directory } from '../evidence/directory.js';
+import { evidenceOf } from '../evidence/evidence.js';
 import { symptomOf } from '../evidence/troubles.js';
 import type { Moment } from '../record/moments.js';
 import type { State } from '../record/stretch.js';
+import { type Found, ask } from './ask.js';
+import type { CrashLoops } from './crash-loops.js';
 import type { Difference } from './differences.js';
-import { type Found, Judge, type Verdict } from './verdicts.js';
+import { Judge, type Verdict } from './verdicts.js';
 import { portsIn } from './watched-ports.js';
 import { type Seen, type Watched, connectionsIn, seenIn } from './watched.js';
 
@@ -33,19 +34,29 @@ export interface Track {
   readonly isNew: boolean;
   /** The containers and addresses that its packets have reached. */
   reached: readonly string[];
+  /** Those that labels have ever routed over it. */
+  sites: readonly string[];
+}
+
+interface Listing {
+  readonly directory: Directory;
+  readonly connections: readonly Watched[];
+  readonly evidence: Evidence;
 }
 
 export class Tracks {
   readonly all = new Map<string, Track>();
   private readonly seen: Seen;
-  private readonly judge = new Judge();
-  private listed: { readonly directory: Directory; readonly connections: readonly Watched[] } | undefined;
+  private readonly judge: Judge;
+  private listed: Listing | undefined;
 
   /** `differences` has the one that leads to each state. */
   constructor(
     private readonly states: readonly State[],
     private readonly differences: readonly Difference[],
+    loops: CrashLoops,
   ) {
+    this.judge = new Judge(loops);
     this.seen = seenIn(states);
   }
 
@@ -54,24 +65,30 @@ export class Tracks {
       samples.at(-1)!.state !== 'idle' && (moment.isLast || samples.at(-1)!.state !== 'open');
     const due = moment.lateNs > 0 ? [...this.all.values()].filter(isDue) : this.concerned(moment, fold);
     if (due.length === 0) return;
-    const found = traceStates(
-      copierOf(fold)(),
-      moment.at,
-      due.map(({ watched }) => watched),
-    );
+    const asked = due.map(({ watched }) => watched);
+    const found = ask(fold, moment.at, asked, this.listed!.evidence);
     due.forEach((track, index) => this.note(track, found[index], moment));
   }
 
   private concerned(moment: Moment, fold: LabFold): Track[] {
     const [state, { ends }] = [this.states[moment.place]!, this.differences[moment.place]!];
     const directory = new Directory(state.cluster, state.atMs, this.listed?.directory);
-    this.judge.enter(state.cluster);
+    this.listed = this.listingOf(directory);
+    this.judge.enter(directory, this.listed.evidence);
     const present = new Map<string, Watched>();
-    for (const each of [...this.connectionsIn(directory), ...portsIn(directory, fold, this.seen)])
+    for (const each of [...this.listed.connections, ...portsIn(directory, fold, this.seen)])
       present.set(each.key, { ...present.get(each.key), ...each });
     for (const [key, watched] of present) {
       if (!this.all.has(key))
-        this.all.set(key, { watched, samples: [], reached: [], isNew: this.wasAbsent(watched, moment.place) });
+        this.all.set(key, {
+          watched,
+          samples: [],
+          reached: [],
+          sites: [],
+          isNew: this.wasAbsent(watched, moment.place),
+        });
+      const track = this.all.get(key)!;
+      if (watched.sites) track.sites = [...new Set([...track.sites, ...watched.sites])];
     }
     return [...this.all].flatMap(([key, track]) => {
       const last = track.samples.at(-1);
@@ -79,7 +96,7 @@ export class Tracks {
       // A broken connection may no longer lead to its server, whose changes still concern it.
       const known = [...track.watched.ends, ...(present.get(key)?.ends ?? []), ...(last?.ends ?? []), ...track.reached];
       track.watched = present.get(key) ?? track.watched;
-      if (present.has(key) || track.watched.isKept) {
+      if (present.has(key) || (track.watched.isKept && !this.isSuperseded(track))) {
         const isSettled = last?.state === 'open' || last?.state === 'broken';
         return isSettled && !known.some((each) => ends?.has(each) ?? true) ? [] : track;
       }
@@ -88,14 +105,23 @@ export class Tracks {
     });
   }
 
+  /** Labels route to another port of its server now, or a newly published port has been taken back. */
+  private isSuperseded({ watched: { door, server, target }, sites, isNew }: Track): boolean {
+    const { connections, directory } = this.listed!;
+    if (door === undefined) return sites.length > 0 && connections.some((each) => each.sites && each.server === server);
+    const owner = isNew ? directory.parties.find((each) => labelOf(each) === server) : undefined;
+    const published = new RegExp(`(^|:)${target.port}:|published=${target.port},`);
+    return owner !== undefined && !valuesOf(owner, 'publish').some((each) => published.test(each));
+  }
+
   /** A change of a host's firewall or routes leaves the list as it is. Time changes it only by the symptoms. */
-  private connectionsIn(directory: Directory): readonly Watched[] {
+  private listingOf(directory: Directory): Listing {
     const { listed } = this;
     const symptomsIn = (each: Directory) => each.parties.map((party) => symptomOf(each, party));
     const isSame =
       listed?.directory.isSameAs(directory) && isDeepStrictEqual(symptomsIn(listed.directory), symptomsIn(directory));
-    this.listed = { directory, connections: isSame ? listed!.connections : connectionsIn(directory, this.seen) };
-    return this.listed.connections;
+    if (isSame) return { ...listed!, directory };
+    return { directory, connections: connectionsIn(directory, this.seen), evidence: evidenceOf(directory) };
   }
 
   /** A port may have been open for long when a recorder first reads the sockets of its owner. */
@@ -119,9 +145,7 @@ export class Tracks {
         [server, ...there.map(({ container = [] }) => container)].flat(),
       ) ?? [];
     const verdict = this.judge.verdict(track.watched, found, last);
-    const isSame = (['state', 'causeId', 'isRecorded', 'isServed'] as const).every(
-      (key) => verdict[key] === last?.[key],
-    );
+    const isSame = (['state', 'cause', 'isRecorded', 'isServed'] as const).every((key) => verdict[key] === last?.[key]);
     const atMs = this.states[place]!.atMs + Math.round(lateNs / MILLISECOND);
     if (!isSame) track.samples.push({ ...verdict, place, atMs, isLate: lateNs > 0, ends });
   }

@@ -33,6 +33,7 @@ function publishedPorts(directory: Directory, fold: LabFold, seen: Seen): Watche
       target,
       ends: [owner, from === 'outside' ? INTERNET : from, ...endsOf(directory, party)],
       isKept: true,
+      door: host,
       server: party && labelOf(party),
     });
     if (outer === undefined) return [connection(host, own)];
@@ -53,6 +54,7 @@ function routedPorts(directory: Directory, party: Party, seen: Seen): Watched[] 
       key: `${caller} ${labelOf(party)}:${port} ${network}`,
       label: `${caller} → ${party.name}:${port}`,
       from: 'neighbour',
+      door: party.host,
       target: { protocol: 'tcp', host: address, port: Number(port) },
       ends: endsOf(directory, party),
       server: labelOf(party),
@@ -84,6 +86,7 @@ function hostPorts({ cluster }: Directory, { lab }: LabFold): Watched[] {
             target: { protocol: 'tcp', host, port },
             ends: [owner, INTERNET, ...(takenBy ? [takenBy] : [])],
             isKept: true,
+            door: name,
             listener,
             takenBy,
             exposure: `${owner} ${port}/tcp`,

@@ -29,8 +29,10 @@ export interface Watched extends Asked {
   readonly exposure?: string | undefined;
   /** The label of the container or service that has to run for it. */
   readonly server?: string | undefined;
-  /** Its sender is Traefik, which leaves out a container that is not healthy. */
-  readonly needsHealth?: boolean | undefined;
+  /** Its sender is a proxy, and labels route these sites over it. */
+  readonly sites?: readonly string[] | undefined;
+  /** The host at which it enters the cluster. */
+  readonly door?: string;
   /** The service whose published port hides this one of a host's program. */
   readonly takenBy?: string | undefined;
   /** The id of the host or container from whose sockets alone the port is known. */
@@ -73,11 +75,9 @@ export function connectionsIn(directory: Directory, seen: Seen): Watched[] {
       : [];
   };
   const known = [
-    ...evidenceOf(directory, { isLab: true }).connections.flatMap(({ from, target, source }) => {
-      const client = active.get(from);
-      const needsHealth = source === 'label' && client && directory.declared(client).proxy?.kind === 'traefik';
-      return between('declared', client, target, { isDeclared: true, isKept: source === 'label', needsHealth });
-    }),
+    ...evidenceOf(directory, { isLab: true }).connections.flatMap(({ from, target, source, serves: sites }) =>
+      between('declared', active.get(from), target, { isDeclared: true, isKept: source === 'label', sites }),
+    ),
     ...[...active].flatMap(([label, client]) =>
       [...seen.get(label)!.peers]
         .filter((text) => !isReplaced(directory, seen, client, text))

@@ -7,7 +7,7 @@ import { cell, htmlTable } from '../html-table.js';
 import { escaped } from '../markup.js';
 import { reportPage } from '../report-page.js';
 import { dayOf, timeOfDay } from '../time-of-day.js';
-import { coverageLines, effectText, endLines, timeIn, verdictOf } from './text.js';
+import { coverageLines, detailLines, effectText, timeIn, verdictOf } from './text.js';
 import { storySvg } from './timeline.js';
 
 export function storyPage(story: Story, report: Generated['report']): string {
@@ -45,7 +45,7 @@ function entryHtml(story: Story, { atMs, change, effects }: Story['entries'][num
     const { connections, kind } = effect;
     const summary = `<summary>${counted(connections.length, kind === 'exposed' ? 'port' : 'connection')}</summary>`;
     const all = connections.length > 1 ? `<details>${summary}${list(connections, 'checks')}</details>` : '';
-    return `<p>${cell(effectText(effect, atMs), ...endLines(story, effect))}</p>${all}`;
+    return `<p>${cell(effectText(effect, atMs), ...detailLines(story, effect, atMs, false))}</p>${all}`;
   });
   const style = effects.some(({ kind }) => kind === 'broken') ? 'failure' : 'failure warning';
   const heading = `<h3><time>${timeIn(story, atMs)}</time> ${escaped(change)}</h3>`;

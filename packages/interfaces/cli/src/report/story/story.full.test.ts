@@ -50,9 +50,21 @@ it('tells the changes with effects, and the others on request', () => {
 
 it('tells when the cause of an outage has become another', () => {
   const lastCause = { atMs: at(30), text: 'db is stopped' };
-  const effects = [{ ...STORY.entries[2]!.effects[0]!, untilMs: null, endedBy: null, laterCauses: [lastCause] }];
+  const effects = [{ ...STORY.entries[2]!.effects[0]!, untilMs: null, endedBy: null, causes: [lastCause] }];
   expect(storyLines({ ...QUIET, entries: [{ ...STORY.entries[2]!, effects }] }, false, 0)[2]).toBe(
     '            from 14:07:30 on, the cause is another: db is stopped',
+  );
+});
+
+it.each([
+  ['success', 'for 20 s:', 'seen working again at 14:07:45'],
+  ['cause-gone', 'for 20 s or longer:', 'recovery not seen; the cause went away at 14:07:45'],
+  ['lost', 'for 20 s or longer:', 'recovery not seen; nothing tried it after 14:07:45'],
+] as const)('says what is known of the end %s', (ending, length, end) => {
+  const effects = [{ ...STORY.entries[2]!.effects[0]!, fromMs: at(25), ending }];
+  const story = { ...QUIET, unwatched: ['logs'], entries: [{ ...STORY.entries[2]!, effects }] };
+  expect(storyLines(story, false, 0).slice(1)).toEqual(
+    [length, 'from 14:07:25', end, '', '1 outage', 'Not watched: logs.'].map((each) => expect.stringContaining(each)),
   );
 });
 

@@ -7,6 +7,10 @@ import { visible } from '../visible.js';
 
 const MARKS = { broken: '✗', unknown: '?', exposed: '!' } as const;
 const CAUSES_SHOWN = 3;
+/** A shorter cause beside the main one is mostly a step of a restart. */
+const CAUSE_MS_MIN = 10_000;
+/** The recorder dates a change to within this. */
+const SAME_TIME_MS = 1_500;
 
 /** `isWhole` adds the changes without effects, and names every connection. */
 export function storyLines(story: Story, isWhole: boolean, gaps: number): string[] {
@@ -17,7 +21,7 @@ export function storyLines(story: Story, isWhole: boolean, gaps: number): string
     const below = effects.flatMap((effect) => [
       effectText(effect, atMs),
       ...(isWhole ? effect.connections.slice(1).map((each) => `  also ${each}`) : []),
-      ...endLines(story, effect).map((line) => `  ${line}`),
+      ...detailLines(story, effect, atMs, isWhole).map((line) => `  ${line}`),
     ]);
     return [`${time}  ${change}`, ...below.map((line) => `${' '.repeat(time.length)}  ${line}`)];
   });
@@ -27,7 +31,7 @@ export function storyLines(story: Story, isWhole: boolean, gaps: number): string
     `${verdictOf(story, gaps).text} between ${timeIn(story, story.fromMs)} and ${timeIn(story, story.toMs)}; `
       + `${counted(story.connections, 'connection')} traced.`
       + (hidden > 0 ? ` --all lists ${counted(hidden, 'more change')}.` : ''),
-    ...(story.entries.some(({ effects }) => effects.some(({ kind }) => kind === 'broken')) ? [] : coverageLines(story)),
+    ...coverageLines(story),
   ].map((line) => visible(line.replaceAll('\n', ' ')));
 }
 
@@ -43,8 +47,8 @@ export function verdictOf(
   { entries, connections, isPartial }: Story,
   gaps: number,
 ): { state: 'held' | 'failed' | 'unknown'; text: string } {
-  const effects = entries.flatMap((entry) => entry.effects);
-  const countOf = (wanted: StoryEffect['kind']): number => effects.filter(({ kind }) => kind === wanted).length;
+  const countOf = (wanted: StoryEffect['kind']): number =>
+    entries.filter(({ effects }) => effects.some(({ kind }) => kind === wanted)).length;
   const [broken, unknown, exposed] = [countOf('broken'), countOf('unknown'), countOf('exposed')];
   const isSure = connections > 0 && unknown + gaps === 0 && !isPartial;
   const parts = [
@@ -63,29 +67,48 @@ const subjectOf = ({ connections: [first = '', ...others] }: StoryEffect): strin
   others.length === 0 ? first : `${first} and ${others.length} more`;
 
 export function effectText(effect: StoryEffect, atMs: number): string {
-  const { kind, connections, cause, untilMs } = effect;
+  const { kind, connections, cause, fromMs = atMs, untilMs, ending = 'success' } = effect;
   const head = `${MARKS[kind]} ${subjectOf(effect)}`;
-  const lasting = untilMs === null ? 'since then' : `for ${lengthText(untilMs - atMs)}`;
+  const more = ending === 'success' ? '' : ' or longer';
+  const lasting = untilMs === null ? 'since then' : `for ${lengthText(untilMs - fromMs)}${more}`;
   if (connections.length === 0) return `${MARKS[kind]} ${cause}, ${lasting}`;
   if (kind !== 'exposed') return `${head}, ${lasting}: ${cause}`;
   const [one, several] = untilMs === null ? ['is', 'are'] : ['was', 'were'];
   return `${head} ${connections.length > 1 ? several : one} open to outside ${lasting}`;
 }
 
-export function endLines(story: Story, { untilMs, endedBy, laterCauses = [] }: StoryEffect): string[] {
-  const skipped = laterCauses.length - CAUSES_SHOWN;
+export function detailLines(story: Story, effect: StoryEffect, changeMs: number, isWhole: boolean): string[] {
+  const { cause, causes = [], fromMs = changeMs, untilMs, pauses } = effect;
+  const others = causes
+    .map((each, place) => ({ ...each, forMs: (causes[place + 1]?.atMs ?? untilMs ?? Infinity) - each.atMs }))
+    .filter(({ text, forMs }) => text !== cause && (isWhole || forMs >= CAUSE_MS_MIN));
+  const shown = isWhole ? others : [...others].sort((a, b) => b.forMs - a.forMs).slice(0, CAUSES_SHOWN);
   return [
-    ...(skipped > 0 ? [`after ${counted(skipped, 'further cause')}, which --json has:`] : []),
-    ...laterCauses
-      .slice(-CAUSES_SHOWN)
-      .map(({ atMs, text }) => `from ${timeIn(story, atMs)} on, the cause is another: ${text}`),
-    ...(untilMs !== null && endedBy ? [`until ${timeIn(story, untilMs)}: ${endedBy}`] : []),
+    ...(fromMs - changeMs > SAME_TIME_MS ? [`from ${timeIn(story, fromMs)}`] : []),
+    ...(pauses ? [`in between it worked ${counted(pauses, 'time')}, for a few seconds at most`] : []),
+    ...others
+      .filter((each) => shown.includes(each))
+      .map(
+        ({ atMs, text, forMs }) =>
+          `from ${timeIn(story, atMs)} ${forMs === Infinity ? 'on' : `for ${lengthText(forMs)}`}, the cause is another: ${text}`,
+      ),
+    ...(untilMs === null ? [] : [endText(timeIn(story, untilMs), effect)]),
   ];
+}
+
+function endText(time: string, { ending, endedBy }: StoryEffect): string {
+  const texts = {
+    'success': `seen working again at ${time}`,
+    'cause-gone': `recovery not seen; the cause went away at ${time}`,
+    'lost': `recovery not seen; nothing tried it after ${time}`,
+  };
+  return `${ending ? texts[ending] : `until ${time}`}${endedBy ? `: ${endedBy}` : ''}`;
 }
 
 function lengthText(ms: number): string {
   const [seconds, minutes] = [Math.round(ms / 1000), Math.round(ms / 60_000)];
-  if (ms < 1000) return 'less than 1 s';
+  if (ms < 1000) return 'a moment';
   if (seconds < 120) return `${seconds} s`;
+  if (seconds < 600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
   return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }

@@ -30,9 +30,9 @@ export function storySvg(story: Story): string {
   const bars = entries.flatMap(({ atMs, change, effects }, place) => [
     bar(0, 'held', atMs, atMs, change),
     ...effects.map((effect) => {
-      const { kind, connections, cause, untilMs } = effect;
+      const { kind, connections, cause, fromMs: sinceMs = atMs, untilMs } = effect;
       const own = new Set((connections.length > 0 ? connections : [cause]).map(laneOf));
-      const drawn = [...own].map((lane) => bar(lane, STYLES[kind], atMs, untilMs ?? toMs, effectText(effect, atMs)));
+      const drawn = [...own].map((lane) => bar(lane, STYLES[kind], sinceMs, untilMs ?? toMs, effectText(effect, atMs)));
       return `<a href="#change-${place}">${drawn.join('')}</a>`;
     }),
   ]);

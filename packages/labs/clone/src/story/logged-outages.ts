@@ -1,0 +1,136 @@
+// The times in which a program kept logging one error. The log dates them, and `trace` says what they mean.
+
+import { FAILURES, readTarget } from '@netreel/reach';
+import type { LabFold } from '@netreel/views';
+import { labelOf } from '../cluster.js';
+import { Directory } from '../evidence/directory.js';
+import { evidenceOf } from '../evidence/evidence.js';
+import type { Moment } from '../record/moments.js';
+import { logsAt } from '../record/seen/logs-at.js';
+import type { LogEntry, Seen, Span } from '../record/seen/seen.js';
+import { SAME_TIME_MS, type State } from '../record/stretch.js';
+import { ask, serversWords } from './ask.js';
+import { type Period, START_MS, endMsOf } from './periods.js';
+import { endsOf } from './watched.js';
+
+interface Series {
+  readonly owner: string;
+  readonly entries: LogEntry[];
+  readonly fromMs: number;
+  toMs: number;
+}
+
+/** A program logs a failure after its time-out, and the recorder keeps a lasting one only every few seconds. */
+const LAG_MS = 10_000;
+/** Each takes a copy of the lab. */
+export const SERIES_MAX = 200;
+
+export class LoggedOutages {
+  readonly isCut: boolean;
+  /** By the state in which each spent the most time. */
+  private readonly due = new Map<number, Series[]>();
+  private readonly found: Period[] = [];
+
+  constructor(
+    private readonly states: readonly State[],
+    private readonly seen: Seen,
+    private readonly endMs: number,
+  ) {
+    const all = seriesIn(seen, states[0]!.atMs).sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
+    this.isCut = all.length > SERIES_MAX;
+    for (const series of all.slice(0, SERIES_MAX)) {
+      const shares = states.map(({ atMs }, place) => this.lastMsIn(place, series) - Math.max(atMs, series.fromMs));
+      const place = shares.indexOf(Math.max(...shares));
+      this.due.set(place, [...(this.due.get(place) ?? []), series]);
+    }
+  }
+
+  visit(moment: Moment, fold: LabFold): void {
+    if (moment.lateNs > 0) return;
+    for (const series of this.due.get(moment.place) ?? []) this.found.push(...this.judge(series, moment, fold));
+  }
+
+  /** Those that the `traced` outages do not tell. One that goes on after such an outage belongs to its change. */
+  beyond(traced: readonly Period[]): Period[] {
+    const told = traced.filter(({ kind }) => kind === 'broken');
+    const rank = ({ label }: Period): number => Number(label === '');
+    return [...this.found]
+      .sort((a, b) => rank(a) - rank(b))
+      .flatMap((period) => {
+        const { atMs } = period.start;
+        const near = told.filter(
+          (each) =>
+            (each.client === period.client || each.server === period.client)
+            && each.start.atMs < atMs + SAME_TIME_MS
+            && atMs < endMsOf(each) + LAG_MS,
+        );
+        const isSame = ({ client, server }: Period): boolean =>
+          client === period.client && (period.server ?? server) === server;
+        if (near.some((each) => isSame(each) && endMsOf(period) <= endMsOf(each) + LAG_MS)) return [];
+        const place = period.start.place ?? near.find(({ start }) => atMs - start.atMs < START_MS)?.start.place;
+        told.push({ ...period, start: { ...period.start, place } });
+        return told.at(-1)!;
+      });
+  }
+
+  private lastMsIn(place: number, { toMs }: Span): number {
+    return Math.min(toMs, this.states[place + 1]?.atMs ?? Infinity);
+  }
+
+  private judge(series: Series, { place, at }: Moment, fold: LabFold): Period[] {
+    const { owner, entries, fromMs, toMs } = series;
+    const nowMs = this.lastMsIn(place, series);
+    const directory = new Directory(this.states[place]!.cluster, nowMs);
+    const party = directory.parties.find(({ id }) => id === owner);
+    if (party === undefined) return [];
+    const client = labelOf(party);
+    const logs = logsAt({ ...this.seen, logs: new Map([[owner, entries]]) }, directory, nowMs);
+    const evidence = evidenceOf(directory, { logs });
+    const period = (kind: Period['kind'], label: string, text: string, host = ''): Period => {
+      const server = directory.serverOf(party, host);
+      const ends = [host, ...endsOf(directory, party), ...endsOf(directory, server)];
+      return {
+        kind,
+        label,
+        client,
+        server: server && labelOf(server),
+        start: { atMs: fromMs, ends, place: fromMs - this.states[0]!.atMs < SAME_TIME_MS ? 0 : undefined },
+        end: this.endMs - toMs < LAG_MS ? undefined : { atMs: toMs, ends },
+        causes: [{ atMs: fromMs, text }],
+      };
+    };
+    const known = evidence.connections.find(
+      ({ from, failure, signs }) => from === client && (failure ?? signs?.some(({ kind }) => kind === 'error')),
+    );
+    const target = readTarget(known?.target ?? '');
+    if (known === undefined || typeof target === 'string') {
+      const trouble = evidence.troubles.find(({ name, kind }) => name === client && kind === 'failing');
+      return trouble ? [period('unknown', '', `${party.name} ${trouble.text}`)] : [];
+    }
+    const [found] = ask(fold, at, [{ from: client, target }], evidence);
+    const logged = known.signs?.[0]?.text ?? `${party.name} logs that it ${FAILURES[known.failure!]}`;
+    const text = found?.cause ? serversWords(found.cause) : logged;
+    return [
+      period(found?.state === 'closed' ? 'broken' : 'unknown', `${party.name} → ${known.target}`, text, target.host),
+    ];
+  }
+}
+
+function seriesIn({ logs }: Seen, sinceMs: number): Series[] {
+  const all: Series[] = [];
+  for (const [owner, entries] of logs) {
+    const open = new Map<string, Series>();
+    for (const entry of entries) {
+      const { atMs, error, complaint } = entry;
+      const said = error ?? complaint;
+      if (said === undefined || atMs < sinceMs) continue;
+      const key = `${said.host} ${said.port}`;
+      if (atMs - (open.get(key)?.toMs ?? 0) > START_MS) {
+        open.set(key, { owner, entries: [], fromMs: atMs, toMs: atMs });
+        all.push(open.get(key)!);
+      }
+      Object.assign(open.get(key)!, { toMs: atMs }).entries.push(entry);
+    }
+  }
+  return all.filter(({ fromMs, toMs }) => toMs - fromMs > SAME_TIME_MS);
+}
