@@ -84,10 +84,10 @@ function outagesIn(lines) {
 /** An outage whose cause changes is still one. */
 function toldOf({ entries }, name, kind) {
   const told = [];
-  for (const { atMs, change, effects } of entries) {
+  for (const { change, effects } of entries) {
     const effect = effects.find((each) => each.kind === kind && each.connections.some((one) => name.test(one)));
-    if (effect && told.at(-1)?.untilMs >= atMs) told.at(-1).untilMs = effect.untilMs;
-    else if (effect) told.push({ atMs, change, untilMs: effect.untilMs, cause: effect.cause });
+    if (effect && told.at(-1)?.untilMs >= effect.fromMs) told.at(-1).untilMs = effect.untilMs;
+    else if (effect) told.push({ atMs: effect.fromMs, change, untilMs: effect.untilMs, cause: effect.cause });
   }
   return told;
 }

@@ -106,6 +106,8 @@ function hostChanges(old: Host, now: Host, dockers: ReadonlySet<string>, bridges
 function containerChanges(before: Cluster, after: Cluster): Sentence[] {
   const { added, removed, kept } = changesOf(before.containers, after.containers);
   const isNamesake = (one: Container) => (other: Container) => labelOf(one) === labelOf(other);
+  const birthOf = (now: Container): string =>
+    removed.some(isNamesake(now)) ? 'created anew' : isUp(now) ? 'created and started' : 'created';
   return [
     ...removed.map((old) => ({
       text: added.some(isNamesake(old))
@@ -115,9 +117,7 @@ function containerChanges(before: Cluster, after: Cluster): Sentence[] {
       role: old.status === 'running' && !added.some(isNamesake(old)) ? ('stop' as const) : undefined,
     })),
     ...added.map((now) => ({
-      text: INTERIM_NAME.test(now.name)
-        ? ''
-        : `${now.name} was ${removed.some(isNamesake(now)) ? 'created anew' : isUp(now) ? 'created and started' : 'created'}`,
+      text: INTERIM_NAME.test(now.name) ? '' : `${now.name} was ${birthOf(now)}`,
       ends: endsOf(now),
     })),
     ...kept.flatMap(([old, now]) =>

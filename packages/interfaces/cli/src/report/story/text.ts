@@ -82,16 +82,14 @@ export function detailLines(story: Story, effect: StoryEffect, changeMs: number,
   const others = causes
     .map((each, place) => ({ ...each, forMs: (causes[place + 1]?.atMs ?? untilMs ?? Infinity) - each.atMs }))
     .filter(({ text, forMs }) => text !== cause && (isWhole || forMs >= CAUSE_MS_MIN));
+  const lasting = (ms: number): string => (ms === Infinity ? 'on' : `for ${lengthText(ms)}`);
   const shown = isWhole ? others : [...others].sort((a, b) => b.forMs - a.forMs).slice(0, CAUSES_SHOWN);
   return [
     ...(fromMs - changeMs > SAME_TIME_MS ? [`from ${timeIn(story, fromMs)}`] : []),
     ...(pauses ? [`in between it worked ${counted(pauses, 'time')}, for a few seconds at most`] : []),
     ...others
       .filter((each) => shown.includes(each))
-      .map(
-        ({ atMs, text, forMs }) =>
-          `from ${timeIn(story, atMs)} ${forMs === Infinity ? 'on' : `for ${lengthText(forMs)}`}, the cause is another: ${text}`,
-      ),
+      .map(({ atMs, text, forMs }) => `from ${timeIn(story, atMs)} ${lasting(forMs)}, the cause is another: ${text}`),
     ...(untilMs === null ? [] : [endText(timeIn(story, untilMs), effect)]),
   ];
 }
