@@ -193,6 +193,12 @@ it('names the last cause of an outage that goes on, after a real container came 
   ]);
 }, 120_000);
 
+it('follows a container back into its network, whose link the kernel showed first', async () => {
+  const { story, gaps } = (await replay(join(ROOT, 'test/recordings/recorder-early-link'))).report;
+  expect(gaps).toEqual([]);
+  expect(story!.entries.flatMap(({ effects }) => effects).filter(({ untilMs }) => untilMs === null)).toEqual([]);
+}, 120_000);
+
 describe('a real server that switches to nftables and back', () => {
   const folder = join(ROOT, 'test/recordings/recorder-nftables');
   const stretch = readStretch(folder, 0, Infinity);

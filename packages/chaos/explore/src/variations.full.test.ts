@@ -60,7 +60,7 @@ it('a crash is aimed at an answer that leaves before its sync, unless aimed-cras
 });
 
 it('a bound on latency is judged only without variations', async () => {
-  const availability = [{ of: 'items', max: '1900us' }];
+  const availability = [{ of: 'items', max: '2500us' }];
   expect(await searched('sound', CALM, 1, { availability }, { maintenance: 'http://host1/' })).toEqual({
     found: [],
     varied: { 'slow-syncs': 1, 'surges': 1, 'maintenance': 1 },

@@ -1,8 +1,8 @@
 // The steps that take containers from one recorded state to the next. What the simulation does by itself, such as a
 // restart by policy, gets no step.
 
-import { operands } from '@netreel/text';
-import { type Container, type Endpoint, hasOption, isUp, labelOf, valuesOf } from '../cluster.js';
+import { operands, singleQuoted } from '@netreel/text';
+import { type Cluster, type Container, type Endpoint, hasOption, isUp, labelOf, valuesOf } from '../cluster.js';
 import { type Step, connect, createContainer, docker, furtherEndpoints, setHealth } from '../plan/commands.js';
 import { checkTimeMs, checksNeeded } from '../plan/setup.js';
 import type { TimedStep } from './changes.js';
@@ -21,6 +21,17 @@ export function releaseSteps(before: Container, after: Container): Step[] {
       docker(host, 'network', 'disconnect', ...operands(network, name)),
     ),
   ];
+}
+
+/** The kernel can show a new link before the engine does. The replay has then made a stand-in, which must make way. */
+export function earlyLinkSteps(before: Container, after: Container, { namespaces }: Cluster): Step[] {
+  if (!isUp(before) || before.startedMs !== after.startedMs) return [];
+  const has = ({ endpoints }: Container, own: string): boolean =>
+    endpoints.some(({ address }) => own.startsWith(`${address}/`));
+  const enter = `nsenter -n -t "$(docker inspect -f '{{.State.Pid}}' ${after.name})"`;
+  return (namespaces.find(({ id }) => id === before.id)?.tables.links ?? [])
+    .filter(({ addresses }) => addresses.some((own) => has(after, own) && !has(before, own)))
+    .map(({ name }) => ({ [after.host]: `${enter} ip link del ${singleQuoted(name)}` }));
 }
 
 export function creationSteps(container: Container, clock: Clock): TimedStep[] {

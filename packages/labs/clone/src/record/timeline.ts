@@ -8,7 +8,14 @@ import type { HostSetup } from '../plan/host-setup.js';
 import { managingHost } from '../plan/swarm-steps.js';
 import { backendSwitches } from './backend-switches.js';
 import { type TimedStep, changesOf } from './changes.js';
-import { type Clock, creationSteps, healthSteps, lifeSteps, releaseSteps } from './container-changes.js';
+import {
+  type Clock,
+  creationSteps,
+  earlyLinkSteps,
+  healthSteps,
+  lifeSteps,
+  releaseSteps,
+} from './container-changes.js';
 import { chainSteps } from './engine-chains.js';
 import { STATE_REACHED } from './moments.js';
 import type { Outage } from './outages.js';
@@ -134,7 +141,7 @@ function transition(
   const first: Step[] = [
     ...restarts,
     ...containers.removed.map(({ host, name }) => docker(host, 'rm', '-f', name)),
-    ...containers.kept.flatMap(([old, now]) => releaseSteps(old, now)),
+    ...containers.kept.flatMap(([old, now]) => [...releaseSteps(old, now), ...earlyLinkSteps(old, now, before)]),
     ...(manager === '' ? [] : changesOf(before.services, after.services).removed).map(({ name }) =>
       docker(manager, 'service', 'rm', name),
     ),

@@ -97,7 +97,9 @@ function isEnd({ state, atMs, isServed }: Sample, lastBroken: Sample, next: Samp
 /** A change is blamed if the connection worked up to it, or if the recording shows the cause. */
 function startOf(sample: Sample, before: Sample | undefined): Edge {
   if (before?.state !== 'unknown' || sample.isRecorded) return edgeOf(sample);
-  return before.place === sample.place ? edgeOf(before) : { ...edgeOf(sample), place: undefined };
+  return before.place === sample.place || before.cause === sample.cause
+    ? edgeOf(before)
+    : { ...edgeOf(sample), place: undefined };
 }
 
 function unknownsOf({ watched, samples }: Track): Period[] {
@@ -118,5 +120,7 @@ function exposureOf({ watched: { exposure }, samples, isNew }: Track): Period[] 
   const first = samples[index];
   const wasClosed = isNew || samples.slice(0, index).some(({ state }) => state === 'broken');
   if (exposure === undefined || first === undefined || first.place === 0 || !wasClosed) return [];
-  return [{ kind: 'exposed', label: exposure, start: { ...edgeOf(first), place: first.place }, causes: [] }];
+  const last = samples.at(-1)!;
+  const end = last.state === 'idle' ? edgeOf(last) : undefined;
+  return [{ kind: 'exposed', label: exposure, start: { ...edgeOf(first), place: first.place }, end, causes: [] }];
 }
