@@ -207,7 +207,7 @@ export class Filter extends Tracker {
 
   /** Finds the flow of a packet, or what its flow would be. One that the raw table drops leaves no trace in it. */
   private track(hook: Hook, frame: Frame, inLink: Link, outLink: Link, mark = 0): boolean {
-    this.look(frame);
+    this.look(frame, inLink?.kind === 'loopback');
     this.mark = mark;
     this.cameBy = inLink;
     this.isBridged = false;

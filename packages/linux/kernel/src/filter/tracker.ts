@@ -5,7 +5,7 @@ import type { Conntrack, FlowEnd, NewFlow } from './conntrack.js';
 import type { Family } from './family.js';
 import type { RuleSet } from './rule-set.js';
 import type { FlowMatchState } from './tables.js';
-import { type TupleReader, copyOf, mayBegin, turned } from './tuple.js';
+import { type Tuple, type TupleReader, copyOf, mayBegin, turned } from './tuple.js';
 
 /** The part of a filter that asks connection tracking. */
 export abstract class Tracker {
@@ -28,15 +28,16 @@ export abstract class Tracker {
     this.packet = family.tupleReader();
   }
 
-  protected look(frame: Frame): void {
+  /** `isLooped`: it has come in by `lo`. */
+  protected look(frame: Frame, isLooped = false): void {
     const { buffer, start, end } = frame;
     const { packet } = this;
     this.fresh = undefined;
     this.quoting = false;
     this.end = undefined;
     this.state = this.isAnswer ? 'RELATED' : 'INVALID';
-    if (!packet.read(buffer, start, end)) return this.lookIntoError(frame);
-    const found = this.flows.find(packet);
+    if (!packet.read(buffer, start, end)) return this.lookIntoError(frame, isLooped);
+    const found = this.find(packet, isLooped);
     this.end = found;
     if (found !== undefined) {
       this.state = found.reply || found.flow!.row.replied ? 'ESTABLISHED' : 'NEW';
@@ -50,17 +51,28 @@ export abstract class Tracker {
     }
   }
 
+  /** A packet keeps its flow across `lo`, although NAT has changed it on its way out. */
+  private find(tuple: Tuple, isLooped: boolean): FlowEnd | undefined {
+    const found = this.flows.find(tuple);
+    if (found !== undefined || !isLooped) return found;
+    const opposite = this.flows.find(turned(tuple));
+    // A balancer must not take the packet a second time.
+    if (opposite === undefined || opposite.flow!.connection !== undefined) return undefined;
+    const { original, reply } = opposite.flow!.row;
+    return this.flows.find(opposite.reply ? original : reply);
+  }
+
   /** Linux has tracked such a connection from its start, which is not worth its cost here until a user's rule asks. */
   private isOlderThanRules({ original, state }: Pick<NewFlow, 'original' | 'state'>): boolean {
     return original.protocol === PROTOCOL.tcp && state !== 'SYN_SENT' && !this.flows.isComplete;
   }
 
   /** An ICMP error belongs to the flow of the packet it quotes, and goes against it (RFC 5508 section 4.2). */
-  private lookIntoError(frame: Frame): void {
+  private lookIntoError(frame: Frame, isLooped: boolean): void {
     if (this.family.isUntracked(frame)) this.state = 'UNTRACKED';
     const quote = this.family.quoteAt(frame);
     if (quote === 0 || !this.packet.read(frame.buffer, quote, frame.end)) return;
-    this.end = this.flows.find(turned(this.packet));
+    this.end = this.find(turned(this.packet), isLooped);
     if (this.end === undefined) return;
     this.quoting = true;
     this.state = 'RELATED';

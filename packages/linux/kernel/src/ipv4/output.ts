@@ -68,7 +68,7 @@ export class Output {
     const { mark } = this.filter;
     const way = now === target && mark === firstMark ? path
       : this.routes.findFor(frame, 'lo', mark, this.routes.find(now));
-    return this.filter.postrouting(frame, way.link, way.source) ? way : undefined;
+    return this.filter.postrouting(frame, way.link, this.routes.masqueradeSource(way)) ? way : undefined;
   }
 
   /** Cuts a packet down to `mtu` unless it forbids that. */

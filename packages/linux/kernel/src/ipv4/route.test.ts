@@ -45,7 +45,20 @@ describe('routes', () => {
     expect(way('172.20.1.1')).toBe('unicast eth1 10.1.0.1 10.1.0.2');
     expect(host.kernel.setDown(linkOf(host.kernel, 'n', 'eth1'))).toBeUndefined();
     expect(way('172.20.1.1')).toBe('unicast eth0 10.0.0.1 10.0.0.2');
-    expect(way('10.1.0.2')).toBe('unicast eth0 10.0.0.1 10.0.0.2');
+  });
+
+  it('a link that is down keeps its address, and loses its broadcast address', () => {
+    host.kernel.setDown(linkOf(host.kernel, 'n', 'eth1'));
+    expect(way('10.1.0.2')).toBe('local lo 10.1.0.2 10.1.0.2');
+    expect(way('10.1.255.255')).toBe('unicast eth0 10.0.0.1 10.0.0.2');
+  });
+
+  it('masquerades on lo to the first global address, even that of a link that is down', () => {
+    const sources = () => ['10.1.0.2', '127.0.0.1'].map((each) => routes.masqueradeSource(routes.find(ip(each))));
+    host.kernel.setDown(linkOf(host.kernel, 'n', 'eth0'));
+    expect(sources()).toEqual([ip('10.0.0.2'), ip('10.0.0.2')]);
+    host.kernel.addAddress(linkOf(host.kernel, 'n', 'lo'), ip('10.9.9.9'), 32);
+    expect(sources()).toEqual([ip('10.9.9.9'), ip('10.9.9.9')]);
   });
 
   it('knows local, broadcast and group addresses', () => {

@@ -121,6 +121,13 @@ export class Routes {
     return 0;
   }
 
+  /** The source that MASQUERADE gives. It has global scope, so `lo` borrows the first such address of any link. */
+  masqueradeSource({ kind, link, target, source }: Path): Ipv4 {
+    if (kind !== 'local' || (!isLoopbackIpv4(target) && this.locals.get(target) === link)) return source;
+    for (const own of this.locals.keys()) if (!isLoopbackIpv4(own)) return own;
+    return 0;
+  }
+
   /** The largest packet that fits all the way, as far as is known. */
   mtu(path: Path): number {
     const device = path.link === undefined ? 0 : path.link.mtu;
@@ -170,14 +177,15 @@ export class Routes {
     this.checksSources = !!(tunables?.['net.ipv4.conf.all.rp_filter'] || tunables?.['net.ipv4.conf.default.rp_filter']);
     for (const index of this.namespace?.links ?? []) {
       const link = tables.links.get(index);
-      if (link === undefined || !link.up) continue;
+      if (link === undefined || (link.kind === 'loopback' && !link.up)) continue;
       if (link.kind === 'loopback') this.loopback = link;
       if (link.base.sysctls?.['ipv4.conf.rp_filter'] !== undefined) this.checksSources = true;
       for (const { address, prefix } of link.addresses) {
+        // Linux keeps the local route of a link that is down.
         if (!this.locals.has(address)) this.locals.set(address, link);
         const broadcast = broadcastOf(address, prefix);
         // A /31 or /32 has no broadcast address (RFC 3021).
-        if (prefix <= 30 && !this.broadcasts.has(broadcast)) this.broadcasts.set(broadcast, link);
+        if (link.up && prefix <= 30 && !this.broadcasts.has(broadcast)) this.broadcasts.set(broadcast, link);
       }
     }
   }
@@ -224,7 +232,7 @@ export class Routes {
     let link = route && this.core.tables.links.get(route.link);
     for (const candidate of this.locals.values()) {
       if (link !== undefined) break;
-      if (candidate.kind !== 'loopback') link = candidate;
+      if (candidate.up && candidate.kind !== 'loopback') link = candidate;
     }
     if (link !== undefined) return this.path(LIMITED_BROADCAST, 'broadcast', link, LIMITED_BROADCAST);
     return new Path(LIMITED_BROADCAST, 'broadcast', undefined, undefined, 0, 0);

@@ -121,13 +121,15 @@ function selected(net: NetView, { target, gateway, link, table, kind }: Words): 
 }
 
 function localRoutes(net: NetView): Listed[] {
-  return net.links().filter(({ up }) => up).flatMap(({ index: link, kind, addresses }) =>
+  const links = net.links().filter(({ up, kind }) => up || kind !== 'loopback');
+  return links.flatMap(({ index: link, kind, addresses, up }) =>
     addresses.flatMap(({ address, prefix }): Listed[] => {
       const own: Listed = { table: ROUTE_TABLES.local, kind: 'local', destination: address, prefix: 32, gateway: 0,
         link, source: address, metric: 0 };
       return [...kind === 'loopback' && prefix < 32 ? [{ ...own, destination: networkOf(address, prefix), prefix }]
         : [],
-        own, ...prefix > 30 ? [] : [{ ...own, kind: 'broadcast' as const, destination: broadcastOf(address, prefix) }]];
+        own, ...prefix > 30 || !up ? []
+          : [{ ...own, kind: 'broadcast' as const, destination: broadcastOf(address, prefix) }]];
     }));
 }
 
@@ -216,7 +218,7 @@ export function getRoute(call: Call): number {
   if (words.target === undefined) return call.fail('need at least a destination address');
   const { target: { destination: target }, from, inLink, mark } = words;
   const holds = (address: Ipv4): boolean => isLoopbackIpv4(address)
-    || net.links().some((link) => link.up && link.addresses.some((held) => held.address === address));
+    || net.links().some((link) => link.addresses.some((held) => held.address === address));
   const isOwn = holds(target);
   const found = isOwn || (from !== 0 && inLink === undefined && !holds(from)) ? undefined
     : lookUpRoute(net.namespace(), { target, source: from, inLink: inLink?.name ?? 'lo', mark });
