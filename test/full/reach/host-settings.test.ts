@@ -74,6 +74,15 @@ describe('sysctls', () => {
     expect(outputOf(fixes[0]!.command!.line, 'iptables -t raw -S')).toContain('-d 127.0.0.0/8 -i eth0 -j DROP');
   });
 
+  it('trace names bridge-nf-call-iptables where an answer skips NAT, and both fixes work', () => {
+    const { cause, fixes } = labOf(
+      configure({ 'userland-proxy': false }),
+      'docker network create net; docker run -d --name web --network net -p 8080:80 nginx',
+      'docker run -dit --name box --network net busybox; sysctl -w net.bridge.bridge-nf-call-iptables=0',
+    ).trace('box', '192.168.65.11:8080');
+    expect([cause?.id, ...fixes.map(({ tried }) => tried?.state)]).toEqual(['bridged-answer', 'open', 'open']);
+  });
+
   it('a strict rp_filter drops what comes by the other interface', () => {
     const head = 'hosts: { host1: { interfaces: { eth1: 10.5.0.2/24 } } }';
     const { trace } = tracedLab(scenarioOf(head, [WEB, 'sysctl -w net.ipv4.conf.all.rp_filter=1']));
@@ -115,4 +124,12 @@ describe('sysctls', () => {
     const { trace } = labOf(...steps, `sysctl -w net.bridge.bridge-nf-call-iptables=${value}`);
     expect(trace('box', '172.17.0.2:80').state).toBe(state);
   });
+});
+
+it("a host masquerades itself at its bridge's address, and answers at that of a link that is down", () => {
+  const spare = 'ip link add spare type dummy; ip address add 10.7.0.1/24 dev spare';
+  const { trace } = labOf(WEB, 'docker run -d --network host nginx', spare);
+  expect(trace('host1', '172.17.0.1:80').path).toMatchObject([{ state: 'open', clientAddress: '192.168.65.11' }]);
+  expect(trace('host1', '172.17.0.1').state).toBe('open');
+  expect(trace('web', '10.7.0.1:80').state).toBe('open');
 });

@@ -18,6 +18,9 @@ export interface Traits {
 export const CAUSE_IDS = {
   'advertised-address': { sentence: 'A node advertises an address that does not lead to it.' },
   'bound-address': { sentence: 'The server listens on another address.' },
+  'bridged-answer': {
+    sentence: 'Answers between containers of one bridge skip NAT, as `bridge-nf-call-iptables` is 0.',
+  },
   'default-bridge': { sentence: 'The containers share only the default bridge, which has no names.' },
   'disagreement': { sentence: 'Unknown: a real attempt gets through, and the copy does not let it.' },
   'docker-rules-missing': {
