@@ -1,6 +1,7 @@
 import { type Container, type Network, type Option, merged } from '../cluster.js';
-import type { Traffic } from '../host/read-traffic.js';
+import { type Traffic, readTraffic } from '../host/read-traffic.js';
 import { readTransfers } from '../host/read-transfers.js';
+import { HostState } from '../host/state.js';
 import { Anonymizer } from '../privacy/anonymize.js';
 import { redact } from '../privacy/redact.js';
 import { maskedStartError } from '../privacy/start-error.js';
@@ -283,6 +284,24 @@ it.each<[string, Given, string]>([
   ['an old crash of what is needed', { db: exited(1, 9000), app: { command: ['--db', 'db:80'] } }, 'db:80 crashed'],
 ])('judges %s', (_, given, expected) => {
   expect(findings(given)).toBe(expected);
+});
+
+const LOST_10_S_AGO = 'flow src=10.1.0.3 dst=10.1.0.2 dport=5432 110';
+const closed = (secondsAgo: number): string => `socket 06 0200010A:1538 03:${((60 - secondsAgo) * 100).toString(16)}`;
+
+it.each<[string, string[], TimedError[], string]>([
+  ['a close before a lost SYN', [closed(15), LOST_10_S_AGO], [], '10.1.0.2:5432 timed-out'],
+  ['a close after a lost SYN', [closed(5), LOST_10_S_AGO], [], ''],
+  ['a close of unknown age', ['socket 06 0200010A:1538', LOST_10_S_AGO], [], ''],
+  ['a close before a waiting SYN', [closed(15), 'socket 02 0200010A:1538'], [], '10.1.0.2:5432 timed-out'],
+  ['a close beside a waiting SYN', [closed(1), 'socket 02 0200010A:1538'], [], ''],
+  ['an idle connection before a lost SYN', ['socket 01 0200010A:1538', LOST_10_S_AGO], [], '10.1.0.2:5432 timed-out'],
+  ['a close before logged errors', [closed(40)], refused('db', 5432, 0.5, 0.2), 'db:5432 refused'],
+  ['a close after logged errors', [closed(5)], refused('db', 5432, 0.5, 0.2), 'db:5432'],
+])('lets the newest evidence win: %s', (_, lines, errors, expected) => {
+  const parts = ['traffic: read', ...lines.map((line) => ` 7 ${line}`), 'transfers/7: read'];
+  const text = ['netreel-host-state 2', ...parts, ' ESTAB 0 0 10.1.0.3:40000 10.1.0.2:5432 lastrcv:90000', 'end'];
+  expect(findings({ traffic: readTraffic(new HostState('h', text.join('\n'))).get('7')!, errors })).toBe(expected);
 });
 
 /** Each line of a log begins with its age in seconds. */

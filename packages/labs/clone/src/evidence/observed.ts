@@ -13,6 +13,11 @@ export const START_MS = 2 * MINUTE_MS;
 const MANY_FAILURES = 300;
 export const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|f[cd][\da-f]{2}:)/;
 
+/** Timers are rounded, and a host and its logs are not read at the same moment. */
+const TOLERANCE_MS = 2_000;
+
+type Answer = Traffic['answered'][number];
+
 export class Observations {
   /** The kernel's counters show no success, or hardly any. */
   readonly keepsFailing: boolean;
@@ -20,7 +25,9 @@ export class Observations {
   private readonly startedMs: number;
   private readonly attempts: number;
   private readonly failures: number;
-  private readonly answered: Traffic['answered'];
+  private readonly allAnswers: readonly Answer[];
+  /** Those that no newer failure has overtaken. Only they excuse a failure. */
+  private readonly answered: readonly Answer[];
   private readonly errors: readonly TimedError[];
 
   /** A service has the traffic and the log of each task. */
@@ -40,7 +47,9 @@ export class Observations {
     this.errors = all.filter(({ atMs }) => atMs >= sinceMs && atMs > previousEndMs);
     this.attempts = traffic.reduce((sum, { attempts }) => sum + attempts, 0);
     this.failures = traffic.reduce((sum, { failures }) => sum + failures, 0);
-    this.answered = traffic.flatMap(({ answered }) => answered);
+    this.allAnswers = traffic.flatMap(datedAnswers);
+    const overtaken = new Set(this.overtakenAnswers());
+    this.answered = this.allAnswers.filter((each) => !overtaken.has(each));
     this.keepsFailing = this.countsFailures();
   }
 
@@ -55,21 +64,25 @@ export class Observations {
       return { kind: 'failing', text: `has failed in ${failures} of ${attempts} attempts to connect` };
     const recent = errors.filter(({ atMs }) => nowMs - atMs < START_MS && atMs > this.startedMs + START_MS);
     // The kernel counts no failure if a program gives up first, so only its log shows these timeouts.
-    const isUnanswered = attempts > 0 && this.answered.every(({ host }) => isLoopback(host));
-    const sure = recent.filter(({ failure }) => (failure === 'timed-out' ? isUnanswered : failure !== 'reset'));
+    const isUnanswered = (atMs: number): boolean =>
+      attempts > 0
+      && this.answered.every((each) => isLoopback(each.host) || (!each.isOpen && isOlder(each, nowMs - atMs)));
+    const sure = recent.filter(({ failure, atMs }) =>
+      failure === 'timed-out' ? isUnanswered(atMs) : failure !== 'reset',
+    );
     const isUnnamed = secondsWith(sure) >= 3 && recent.every(({ host }) => host === undefined);
     return isUnnamed ? { kind: 'failing', text: 'keeps logging failed connections, without their target' } : undefined;
   }
 
   /** The answered connections that may be the one to this target. */
-  answersOf({ host = '', port }: Pick<TimedError, 'host' | 'port'>): Traffic['answered'] {
+  answersOf({ host = '', port }: Pick<TimedError, 'host' | 'port'>, among = this.allAnswers): Answer[] {
     const { directory, client } = this;
     const server = isIP(host) ? undefined : directory.serverOf(client, host);
     const isMeant = (address: string): boolean => {
       if (isIP(host)) return address === host;
       return server ? directory.serverOf(client, address) === server : !!port && !directory.serverOf(client, address);
     };
-    return this.answered.filter((each) => each.port === (port ?? each.port) && isMeant(each.host));
+    return among.filter((each) => each.port === (port ?? each.port) && isMeant(each.host));
   }
 
   /** A check that passes has proved its connection. */
@@ -93,16 +106,14 @@ export class Observations {
   ofKernel(): Candidate[] {
     const { directory, client, traffic } = this;
     const absent = new Set(traffic.flatMap((each) => each.absent));
-    const failed = traffic
-      .flatMap(({ unanswered }) => unanswered)
-      .filter(({ from }) => from === undefined || addressesOf(client).includes(from))
-      .filter((peer) => this.answersOf(peer).length === 0 && !this.isExcused(peer.host, peer.port))
+    const failed = this.unanswered()
+      .filter((peer) => !this.isAnswered(peer) && !this.isExcused(peer.host, peer.port))
       // A flow outlasts its attempt, such as a single check for updates.
       .filter(({ from, host }) => from === undefined || this.isSuspect || !this.isOnInternet(host))
       .map(({ host, port }): Candidate => {
         return { host, port, source: 'kernel', failure: absent.has(host) ? 'no-route' : 'timed-out' };
       });
-    const open = this.answered.flatMap(({ host, port, isOpen }): Candidate[] => {
+    const open = this.allAnswers.flatMap(({ host, port, isOpen }): Candidate[] => {
       const server = directory.serverOf(client, host);
       const isServed = isOpen && server !== undefined && server !== client && directory.listens(server, port);
       return isServed ? [{ host, port, source: 'kernel', isOpen }] : [];
@@ -120,6 +131,28 @@ export class Observations {
     return [...groups.values()].flatMap((errors) => this.judge(errors, known) ?? []);
   }
 
+  private unanswered(): Traffic['unanswered'] {
+    return this.traffic
+      .flatMap(({ unanswered }) => unanswered)
+      .filter(({ from }) => from === undefined || addressesOf(this.client).includes(from));
+  }
+
+  private isAnswered(target: Pick<TimedError, 'host' | 'port'>): boolean {
+    return this.answersOf(target, this.answered).length > 0;
+  }
+
+  /** The answers that are older than a failure at the same target, by the kernel or by a log. */
+  private overtakenAnswers(): Answer[] {
+    const logged = this.errors.flatMap(({ host, port, atMs, failure, isMended }) =>
+      host === undefined || failure === 'reset' || isMended ? [] : { host, port, ageMs: this.nowMs - atMs },
+    );
+    return [...this.unanswered(), ...logged].flatMap(({ host, port, ageMs = Infinity }) => {
+      // An outside name may have any address, and a connection to another one may stay idle for days.
+      const isExact = isIP(host) > 0 || this.directory.serverOf(this.client, host) !== undefined;
+      return this.answersOf({ host, port }).filter((each) => isOlder(each, ageMs) && (isExact || !each.isOpen));
+    });
+  }
+
   private judge(errors: readonly TimedError[], known: readonly Candidate[]): Candidate | undefined {
     const { directory, client, isSuspect } = this;
     const last = errors[0]!;
@@ -134,7 +167,7 @@ export class Observations {
     if (last.isMended || hasCeased || (ageMs > RECENT_MS && !this.keepsFailing) || this.isExcused(host, port, atMs))
       return undefined;
     if (port === undefined && failure !== 'unknown-name' && failure !== 'no-route') return undefined;
-    const isAnswered = this.answersOf({ host, port }).length > 0 && failure !== 'reset';
+    const isAnswered = this.isAnswered({ host, port }) && failure !== 'reset';
     if (this.isOnInternet(host) ? !isRepeated && !isUpstream : isAnswered && !server) return undefined;
     const seemsWell = server !== undefined && isActive(server) && directory.listens(server, port);
     const isOver = isAnswered || this.wasWaiting({ ...last, port }) || (seemsWell && (!isRepeated || ageMs > START_MS));
@@ -186,7 +219,7 @@ export class Observations {
       .some(({ name, startedMs = 0 }) => {
         // A flow has no time, and outlasts its attempt by two minutes.
         const isPast = atMs === Infinity ? this.nowMs - startedMs < START_MS : this.nowMs - atMs > START_MS;
-        return startedMs > atMs || (isPast && this.answersOf({ host: name, port }).length > 0);
+        return startedMs > atMs || (isPast && this.isAnswered({ host: name, port }));
       });
   }
 
@@ -199,6 +232,17 @@ export class Observations {
     return own.length > 0 && own.every((each) => /^(0\.0\.0\.0|127\.0\.0\.1):/.test(each));
   }
 }
+
+/** An open connection is as old as the last data from its peer. */
+function datedAnswers({ answered, transfers = [] }: Traffic): Answer[] {
+  return answered.map((each) => {
+    const own = transfers.filter(({ peer }) => each.isOpen && peer.host === each.host && peer.port === each.port);
+    return own.length === 0 ? each : { ...each, ageMs: Math.min(...own.map(({ receivedAgoMs }) => receivedAgoMs)) };
+  });
+}
+
+const isOlder = ({ ageMs = 0 }: Answer, failureAgeMs: number): boolean =>
+  ageMs > Math.max(0, failureAgeMs) + TOLERANCE_MS;
 
 /** One failure often takes several lines. */
 export const secondsWith = (errors: readonly Pick<TimedError, 'atMs'>[]): number =>

@@ -11,6 +11,11 @@ export interface Peer {
   readonly port: number;
 }
 
+export interface DatedPeer extends Peer {
+  /** Of the newest such connection; undefined where the host's state does not show it. */
+  readonly ageMs?: number | undefined;
+}
+
 /** Flows of the last two minutes from one address to one port. */
 export interface Flows extends Peer {
   readonly from: string;
@@ -25,9 +30,9 @@ export interface Traffic {
   attempts: number;
   failures: number;
   /** Established, or closed in good order within the last minute. */
-  readonly answered: (Peer & { readonly isOpen: boolean })[];
+  readonly answered: (DatedPeer & { readonly isOpen: boolean })[];
   /** A SYN has got no answer for a second, within the last two minutes. Only a flow has `from`. */
-  readonly unanswered: (Peer & { readonly from?: string })[];
+  readonly unanswered: (DatedPeer & { readonly from?: string })[];
   /** For a recorder: who has called which port. If a server closes first, only its side remembers that. */
   callers?: Peer[];
   /** For a recorder, where the namespace tracks connections. */
@@ -41,6 +46,9 @@ export interface Traffic {
 }
 
 const [ESTABLISHED, SYN_SENT] = ['01', '02'];
+const TIME_WAIT_MS = 60_000;
+const UNANSWERED_FLOW_MS = 120_000;
+const FIRST_RESEND_MS = 1_000;
 
 /** By the id of a namespace. */
 export function readTraffic(state: HostState): Map<string, Traffic> {
@@ -60,17 +68,25 @@ export function readTraffic(state: HostState): Map<string, Traffic> {
     } else if (kind === 'flow') {
       const [from, host] = [first, second].map((field) => parseAddress(field.slice('src='.length)));
       const port = Number(/^dport=(\d{1,5})$/.exec(third)?.[1]);
-      if (from && host && port) traffic.unanswered.push({ from: formatAddress(from), host: formatAddress(host), port });
+      const ageMs = ageOf(UNANSWERED_FLOW_MS, Number(rest[0]) * 1000);
+      if (from && host && port)
+        traffic.unanswered.push({ from: formatAddress(from), host: formatAddress(host), port, ageMs });
     } else if (kind === 'socket' || kind === 'caller') {
       const [, digits, port = ''] = /^((?:[\dA-F]{8}){1,4}):([\dA-F]{4})$/.exec(second) ?? [];
       const host = digits && procAddress(digits);
       if (!host) continue;
       const peer = { host, port: parseInt(port, 16) };
       if (kind === 'caller') (traffic.callers ??= []).push(peer);
-      else if (first === SYN_SENT) traffic.unanswered.push(peer);
-      else traffic.answered.push({ ...peer, isOpen: first === ESTABLISHED });
+      else if (first === SYN_SENT) traffic.unanswered.push({ ...peer, ageMs: FIRST_RESEND_MS });
+      else if (first === ESTABLISHED) traffic.answered.push({ ...peer, isOpen: true });
+      else traffic.answered.push({ ...peer, isOpen: false, ageMs: ageOf(TIME_WAIT_MS, timerMs(third)) });
     }
   }
   for (const [id, traffic] of all) traffic.transfers = readTransfers(state.within(id).lines('transfers'));
   return all;
 }
+
+const ageOf = (lifeMs: number, leftMs: number): number | undefined => (leftMs <= lifeMs ? lifeMs - leftMs : undefined);
+
+/** /proc/net/tcp has a timer as `KIND:TICKS`, in hexadecimal hundredths of a second. */
+const timerMs = (field: string): number => parseInt(field.split(':')[1] ?? '', 16) * 10;

@@ -61,10 +61,11 @@ transfers() {
     { kind = (row ~ /backoff/) (row ~ /lastrcv:[0-9][0-9][0-9][0-9][0-9]/) }
     count[kind, peer]++ < 5 && count[kind]++ < 50 { print row }"
 }
+learnt() { part learnt-neighbours ip -4 neigh show nud reachable; }
 # A recorder gives a second argument, as it would take every new figure for a change.
 container() {
   tables; part sockets sockets; part /etc/resolv.conf resolver "/proc/$1/root/etc/resolv.conf"
-  [ -n "$2" ] || part transfers transfers
+  [ -n "$2" ] || { part transfers transfers; learnt; }
 }
 '
 ns= watching=; eval "$functions"
@@ -113,15 +114,22 @@ namespaces() {
 # Prints the outgoing TCP connections of each namespace: counters, peers, unanswered SYNs and silent neighbours.
 # The states are 01 established, 02 SYN sent, 06 time-wait and 0A listening. A flow's timer runs down from 120,
 # or from 432000 while it is established. A recorder gets the ages of the flows, for each pair of ends.
+# A line of a socket or a flow ends with the highest timer of its kind, which is that of the newest.
 traffic() {
   program='
     function row(name) { if (rows++ < 20000 && (getline < (net name)) > 0) return 1; close(net name); return rows = 0 }
     function say(kind, text) { if (!said[id, kind, text]++ && count[id, kind]++ < 50) print id, kind, text }
+    function newest(kind, text, timer, key) {
+      key = id " " kind " " text
+      if (key in timers) { if (timer > timers[key]) timers[key] = timer }
+      else if (count[id, kind]++ < 50) { order[++total] = key; timers[key] = timer }
+    }
     function sockets(name, port) {
       while (row(name)) {
         port = substr($2, length($2) - 3)
         if ($4 == "0A") listens[id, port] = 1
-        else if (!((id, port) in listens) && ($4 ~ /^0[16]$/ || $4 == "02" && $7 ~ /[^0]/)) say("socket " $4, $3)
+        else if (!((id, port) in listens) && ($4 ~ /^0[16]$/ || $4 == "02" && $7 ~ /[^0]/))
+          newest("socket " $4, $3, $6)
         else if (watching && $4 == "06") say("caller", "06 " substr($3, 1, length($3) - 4) port)
       }
     }
@@ -143,10 +151,11 @@ traffic() {
         while (row("arp")) if ($3 == "0x0") say("absent", $1)
         if (watching) flows()
         while (!watching && attempts[id] + count[id, "absent"] > 0 && row("nf_conntrack")) {
-          if ($6 == "SYN_SENT" && $5 < 119) say("flow", $7 " " $8 " " $10)
+          if ($6 == "SYN_SENT" && $5 < 119) newest("flow", $7 " " $8 " " $10, $5 + 0)
           else if ($6 == "SYN_RECV") say("half-open", $7)
         }
       }
+      for (at = 1; at <= total; at++) print order[at], timers[order[at]]
     }'
   root awk -v watching=$watching "$program" "$@" || awk -v watching=$watching "$program" "$@"
 }
@@ -189,7 +198,7 @@ quarter() {
 }
 
 echo ${STATE_HEADING} ${STATE_FORMAT}
-host_settings; host_tables; host_members
+host_settings; host_tables; learnt; host_members
 own=$(echo "$out" | awk '$2 == "host" { print $3 }')
 others=$(echo "$out" | awk -v own="$own" '$3 != own && !seen[$3]++')
 part traffic traffic $others
