@@ -1,6 +1,6 @@
 // What is broken in a lab or the clone of a server: each cause once, with its fixes and what it affects.
 
-import type { Trouble } from '@netreel/sim';
+import type { Hint, Trouble } from '@netreel/sim';
 import { operands, sh } from '@netreel/text';
 import { deadRulesIn } from '../dead-rules.js';
 import type { Explanation } from '../explain/cause.js';
@@ -42,6 +42,8 @@ export interface Diagnosis {
   readonly connections: readonly DiagnosedConnection[];
   /** The Compose service of each container that is the only one of a service of that name. */
   readonly services: Readonly<Record<string, string>>;
+  /** What may keep requests from a container, though no connection shows it. They fail nothing. */
+  readonly hints: readonly Hint[];
   readonly caveats: readonly string[];
 }
 
@@ -113,12 +115,19 @@ export function diagnose(exam: Examination): Diagnosis {
       };
     }),
     services: serviceNames(containers),
+    hints: (evidence.hints ?? []).filter((each) => isStanding(each, checked)),
     caveats: [
       ...evidence.unchecked,
       ...(absent === '' ? [] : [`not checked, as their senders do not run: the connections of ${absent}`]),
       ...unseenCaveats(scene.fold.lab),
     ],
   };
+}
+
+/** A hint about one connection stands in its trace, and one about sites is void once all were seen working. */
+function isStanding({ target, serves }: Hint, checked: readonly Checked[]): boolean {
+  const isServed = (site: string): boolean => checked.some((each) => each.target.host === site && each.success);
+  return target === undefined && !(serves?.length && serves.every(isServed));
 }
 
 function groupsOf(checked: readonly Checked[]): Group[] {

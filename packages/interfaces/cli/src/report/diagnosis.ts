@@ -44,6 +44,7 @@ export function diagnosisText(diagnosis: Diagnosis, lab: LabSpec, listsAll: bool
     ]);
   return [
     ...findings.map((finding) => findingText(finding, connections, short, listsAll)),
+    ...(diagnosis.hints.length === 0 ? [] : [hintsText(diagnosis, short, listsAll)]),
     `${rows.length === 0 ? '' : columns(rows)}${summaryOf(diagnosis, isClone(lab), isCut)}\n`
       + (findings.some(({ level }) => level === 'unknown') ? learnMoreLine(lab, 'trace one connection') : '')
       + noteLines(caveats),
@@ -81,6 +82,15 @@ function findingText(
       cause,
     ).map(([label, text]): Row => [label, label === 'look' ? text : short(text)]),
     ...chain.flatMap((fix) => (fix.tried === null ? wordRows('advice', fix) : fixRows(sender, fix, []))),
+  ]);
+}
+
+function hintsText({ hints }: Diagnosis, short: (text: string) => string, listsAll: boolean): string {
+  const shown = listsAll ? hints : hints.slice(0, TARGETS_SHOWN);
+  const sites = listOf(hints.flatMap(({ serves = [] }) => serves));
+  return withRows(`! ${sites === '' ? 'some requests' : `requests for ${sites}`} may not be served`, [
+    ...shown.map(({ text }): Row => ['hint', short(text)]),
+    ...(shown.length < hints.length ? [['', `and ${hints.length - shown.length} more`] as const] : []),
   ]);
 }
 
