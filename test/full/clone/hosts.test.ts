@@ -126,9 +126,13 @@ describe('a server in a cloud', () => {
     ['web', '10.20.0.1:80', 'not-cloned'],
     ['web', '10.20.0.9:80', 'not-cloned'],
     ['web', '100.90.1.1:80', 'not-cloned'],
+    ['100.90.1.1', '100.101.2.3:80', 'not-cloned'],
+    ['100.90.1.1', '95.216.3.4:22', 'not-cloned'],
+    ['10.20.7.7', '10.20.0.2:81', 'not-cloned'],
   ])('%s to %s: %s', (from, target, expected) => {
     const { state, cause } = clone.trace(from, target);
     expect(cause?.id ?? state).toBe(expected);
+    expect(cause?.text ?? '').not.toMatch(/net-\d/);
   });
 
   it('lists the connections of the settings, also those that cannot work', () => {

@@ -17,7 +17,7 @@ export const sh = (code: TemplateStringsArray, ...values: (string | number | rea
   ) as ShellLine;
 
 /** Joins the parts that are present. */
-export const joinShell = (separator: ' ' | ' && ' | '; ', parts: readonly Part[]): ShellLine =>
+export const joinShell = (separator: '' | ' ' | ' && ' | '; ', parts: readonly Part[]): ShellLine =>
   parts.filter(Boolean).join(separator) as ShellLine;
 
 /** A command's last words, after `--` if one of them looks like an option (POSIX utility syntax guideline 10). */

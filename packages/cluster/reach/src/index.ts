@@ -47,3 +47,5 @@ export { servesName } from './trace/upstreams.js';
 export { revive } from './trace/revive.js';
 export { probeCaveats } from './attempts/words.js';
 export { withServerAddress } from './trace/server-name.js';
+export { FORMER_MAC } from './explain/causes/stale-neighbour.js';
+export { inventedSiteName } from './inventions.js';

@@ -25,7 +25,7 @@ export const RESTARTING_LABEL = 'netreel.restarting';
 /** On the clone of a container that is in the namespace of a removed one. */
 export const STRANDED_LABEL = 'netreel.stranded';
 
-const SWARM_SERVICE = 'com.docker.swarm.service.name';
+export const SWARM_SERVICE = 'com.docker.swarm.service.name';
 const COMPOSE_SERVICE = 'com.docker.compose.service';
 
 /** Containers by name, then hosts, the neighbour and the outside. */

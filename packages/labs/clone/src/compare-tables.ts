@@ -67,13 +67,13 @@ function rowsOf(tables: Tables, real: Tables, isContainer: boolean): Row[] {
 
 /** A simulated host shows a link-local address even on a link without IPv6, so those do not count. */
 function linkRows(link: Link, isContainer: boolean): Row[] {
-  const { name, addresses, peer, hasCarrier, wrongNeighbours = [] } = link;
+  const { name, addresses, peer, hasCarrier, wrongNeighbours = [], staleNeighbours = [] } = link;
   const state = [...settingWords(link), ...(isContainer && !hasCarrier ? ['without carrier'] : [])];
   const values = {
     'link': state,
     'addresses of': addresses.filter((each) => !isLinkLocal(each)).sort(),
     'other end of': peer ? settingWords(peer) : [],
-    'wrong ARP entries of': wrongNeighbours,
+    'wrong ARP entries of': [...wrongNeighbours, ...staleNeighbours].sort(),
   };
   return Object.entries(values).flatMap(([aspect, words]): Row[] =>
     words.length === 0 ? [] : [[`${aspect} ${name}`, words.join(' '), { link: name }]],

@@ -48,6 +48,15 @@ function joinFix(scene: Scene, member: Resident, { name, driver }: NetworkRow, t
   };
 }
 
+/** A swarm does not take back a task that `docker restart` has stopped, so its service gets new ones. */
+export function restartCommand(scene: Scene, resident: Resident): NonNullable<Fix['command']> {
+  const { node, container } = resident;
+  const service = serviceOf(resident);
+  return service === undefined
+    ? { host: scene.nodeName(node), line: sh`docker restart ${container!.name}` }
+    : { host: scene.nodeName(managerFor(scene, node)), line: sh`docker service update --force ${operands(service)}` };
+}
+
 /** Only a manager changes a service. */
 function managerFor(scene: Scene, node: number): number {
   const managers = scene.fold.hosts().filter(({ tables }) => tables.swarm.member.role === 'manager');
@@ -77,7 +86,7 @@ export const publishedPortsOf = (scene: Scene, server: Resident): PublishedPort[
 
 /** The name by which a client should call a server. Other projects may have a service of the same name. */
 export const nameFor = (client: Resident | undefined, server: Resident): string =>
-  isForeign(server, client) ? server.container!.name : dnsNameOf(server.container!);
+  isForeign(server, client) ? (serviceOf(server) ?? server.container!.name) : dnsNameOf(server.container!);
 
 /**
  * How a client that shares no network with the server reaches its port. It never joins the network of another

@@ -1,7 +1,7 @@
 // One name stands for containers of several Compose projects on the client's networks.
 
 import { projectOf } from '../fix/compose.js';
-import type { Resident } from '../parties.js';
+import { type Resident, serviceOf } from '../parties.js';
 import type { Target } from '../trace/target.js';
 import type { Explanation } from './cause.js';
 import { targetFix } from './fixes.js';
@@ -26,7 +26,7 @@ export function sharedNameWarnings(scene: Scene, client: Resident, { host, port 
       text: `${host} names containers of ${projects.size} projects, ${names}, so a client may get the wrong one`,
       fixes: [
         own.length === 1
-          ? targetFix(own[0]!.container!.name, port)
+          ? targetFix(serviceOf(own[0]!) ?? own[0]!.container!.name, port)
           : { text: 'use an alias that only one project has' },
       ],
     },

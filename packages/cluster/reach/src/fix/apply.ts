@@ -4,6 +4,7 @@ import { type Amendment, MTU_OPTION, mtuOf } from '@netreel/engine';
 import { HOST_NETNS, type HostNode, RouterNode, hostInputs } from '@netreel/host';
 import { reopen } from '@netreel/kernel';
 import { recordOf } from '@netreel/sim';
+import { sh } from '@netreel/text';
 import type { Place } from '../explain/cause.js';
 import { publishedPortsOf } from '../explain/fixes.js';
 import { Scene } from '../explain/scene.js';
@@ -58,7 +59,7 @@ export function amend(lab: RestoredLab, scene: Scene, place: Place, amendment: A
 function runCommands(lab: RestoredLab, scene: Scene, { place, lines, equivalent = lines }: Commands): boolean {
   const owner = scene.containerAt(place);
   if (equivalent === null || (place.netns !== HOST_NETNS && owner === undefined)) return false;
-  const prefix = place.netns === HOST_NETNS ? undefined : nsenterLine(owner!);
+  const prefix = place.netns === HOST_NETNS ? undefined : nsenterLine(sh`${owner!.container!.name}`);
   return lab.type(place.node, chainOf(equivalent, prefix)) === 0;
 }
 

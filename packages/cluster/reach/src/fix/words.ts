@@ -7,6 +7,7 @@ import { formatCidr } from '@netreel/wire';
 import type { Fix } from '../explain/cause.js';
 import { formatEndpoint } from '../explain/header.js';
 import { type Scene, listOf } from '../explain/scene.js';
+import { commandOn, containerWord } from '../inventions.js';
 import { type Resident, serviceOf } from '../parties.js';
 import { managesNetwork } from './addresses.js';
 import type { Change, ChangeOf, Commands, NewTarget } from './change.js';
@@ -91,7 +92,7 @@ function commandWords(scene: Scene, { place, purpose, lines, keep, subnetsOf = [
       : `a restart of ${owner.name} undoes it, so make the same change in its settings or its start script`;
   return {
     text: purpose,
-    command: { host: scene.nodeName(place.node), line: chainOf(lines, owner && enterLine(owner)) },
+    command: { host: scene.nodeName(place.node), line: chainOf(lines, owner && enterLine(scene, owner)) },
     compose: composeText(pins),
     keep: keep === null ? undefined : lasting,
   };
@@ -104,12 +105,12 @@ export const chainOf = (lines: readonly ShellLine[], prefix?: ShellLine): ShellL
     lines.map((line) => joinShell(' ', [prefix, line])),
   );
 
-const enterLine = (owner: Resident): ShellLine =>
-  managesNetwork(owner) ? sh`docker exec ${owner.container!.name}` : nsenterLine(owner);
+const enterLine = (scene: Scene, owner: Resident): ShellLine =>
+  managesNetwork(owner) ? commandOn(scene, sh`docker exec`, owner) : nsenterLine(containerWord(scene, owner));
 
 /** In a copy, a container's pid may also be that of a new process on the host. */
-export const nsenterLine = ({ container }: Resident): ShellLine =>
-  sh`nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' ${container!.name})`;
+export const nsenterLine = (container: ShellLine): ShellLine =>
+  joinShell('', [sh`nsenter --net=$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' `, container, sh`)`]);
 
 function joinWords(scene: Scene, change: ChangeOf<'join'>): Words {
   const { network } = change;

@@ -13,6 +13,7 @@ import { formatEndpoint } from '../explain/header.js';
 import { traitsOf } from '../explain/ids.js';
 import { Scene, networkName } from '../explain/scene.js';
 import { sharedNameWarnings } from '../explain/shared-name.js';
+import { withUnseenWayIn } from '../inventions.js';
 import { Neighbour } from '../neighbour.js';
 import { type Resident, clonedSockets } from '../parties.js';
 import { type Attempt, attempt } from '../probe/attempt.js';
@@ -195,7 +196,8 @@ class Follower {
       scene,
     );
     const found = doubt ?? wrong ?? lost ?? this.keptConnectionCause(address, balancer);
-    const cause = found && withOtherWayBack(loss ? withFullTunnel(found, loss, scene) : found, best.there, best.back);
+    const told = found && withOtherWayBack(loss ? withFullTunnel(found, loss, scene) : found, best.there, best.back);
+    const cause = told && loss && holder ? withUnseenWayIn(told, loss, scene, sender, holder.node) : told;
     const works = best.works && cause?.isUnknown !== true && wrong?.isOtherServer !== true;
     const link = loss && scene.link(loss, loss.device);
     const narrowTunnel = best.log.losses.find(

@@ -5,6 +5,7 @@ import { sh } from '@netreel/text';
 import { knownAs } from '../diagnosis/witness.js';
 import { namesOf } from '../explain/causes/container-name.js';
 import type { Scene } from '../explain/scene.js';
+import { hasStartedAfter } from '../inventions.js';
 import { isSelected } from '../matrix.js';
 import { type Resident, serviceOf } from '../parties.js';
 import { type Leg, serversOf } from './leg.js';
@@ -40,7 +41,7 @@ export function adviceForFailing(
     source === 'label' || success ? [] : target.split(':')[0]!,
   );
   const newer = scene.containers.find(
-    (each) => each.container!.startedAt! > container!.startedAt! && namesOf(each).some((one) => named.includes(one)),
+    (each) => hasStartedAfter(scene, each, server) && namesOf(each).some((one) => named.includes(one)),
   );
   const stale = newer && `${name} still uses the address that ${newer.name} had before its last start: restart ${name}`;
   return {

@@ -4,13 +4,14 @@ import { hasWayOut } from '@netreel/engine';
 import { EMBEDDED_DNS, HOST_NETNS, HostNode } from '@netreel/host';
 import type { FileTree } from '@netreel/process';
 import { readResolvConf } from '@netreel/programs';
-import { didYouMean, sh } from '@netreel/text';
+import { didYouMean } from '@netreel/text';
 import { type Address, DNS_PORT, formatAddress, isLinkLocalIpv6 } from '@netreel/wire';
 import type { Explanation, FailedLookup, Fix } from '../explain/cause.js';
 import { namesOf } from '../explain/causes/container-name.js';
 import { withoutWayOut } from '../explain/causes/internal.js';
 import { isStrayAnswer } from '../explain/causes/stray-answer.js';
 import { explainLookup, explainLoss } from '../explain/explain.js';
+import { restartCommand } from '../explain/fixes.js';
 import { traitsOf } from '../explain/ids.js';
 import { LOOKUP_SENTENCES } from '../explain/reasons.js';
 import { type Scene, isLoopback, listOf, networkName } from '../explain/scene.js';
@@ -138,7 +139,7 @@ export class Query {
     const closed =
       container?.gateway === 0 && container.spec.host.dns.length === 0 ? withoutWayOut(scene, sender) : undefined;
     if (closed !== undefined || container === undefined || !resolvConf.includes('# NO EXTERNAL')) return closed;
-    const command = { host: host.name, line: sh`docker restart ${container.name}` };
+    const command = restartCommand(scene, sender);
     return {
       id,
       subject: [name],

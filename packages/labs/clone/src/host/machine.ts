@@ -22,6 +22,8 @@ export interface Link extends LinkSettings {
   readonly peer?: LinkSettings;
   /** The addresses whose permanent ARP entries have another MAC than their holders. */
   readonly wrongNeighbours?: readonly string[];
+  /** The same for learnt entries that the kernel still trusts. A recorder does not read them. */
+  readonly staleNeighbours?: readonly string[];
 }
 
 export interface Route {

@@ -44,6 +44,8 @@ export interface Surroundings {
   readonly ports?: ReadonlyMap<number | undefined, LinkRow>;
   /** Whether the address belongs to the host or a container, and none of them has that MAC with it. */
   isWrongMac(address: string, mac: string): boolean;
+  /** Whether the address has a holder on the bridge of that link, and nobody on that bridge has the MAC. */
+  isFormerMac(link: LinkRow, address: string, mac: string): boolean;
 }
 
 /** The rows of a part that `ip` has printed as JSON or as text. */
@@ -70,7 +72,9 @@ export function readLinks(
   blind: BlindSpot[],
 ): Link[] {
   const { ports } = around;
-  const neighbours = state.lines('neighbours')?.map((line) => /^([\d.]+) dev (\S+) lladdr (\S+)/.exec(line) ?? []);
+  const [neighbours, learnt] = ['neighbours', 'learnt-neighbours'].map((part) =>
+    state.lines(part)?.map((line) => /^([\d.]+) dev (\S+) lladdr (\S+)/.exec(line) ?? []),
+  );
   return rows.flatMap((row): Link | [] => {
     const { ifname: name, flags, link: parent, linkinfo } = row;
     const kind = linkinfo?.info_kind ?? '';
@@ -85,12 +89,14 @@ export function readLinks(
     if (flags.includes('LOOPBACK') && neighbours?.some(([, , link]) => link === name)) {
       blind.push({ reason: 'the effect of an ARP entry on lo', link: name, onlyDrops: true });
     }
-    const other = kind === 'veth' ? ports?.get(row.link_index) : undefined;
-    const peer = other?.link_index === row.ifindex ? other : undefined;
+    const peer = peerOf(row, ports);
     for (const reason of [row, peer ?? []].flat().flatMap(obstaclesOn))
       blind.push({ reason, link: name, onlyDrops: true });
     const wrongNeighbours = neighbours?.flatMap(([, ip, link, mac]) =>
       link === name && around.isWrongMac(ip!, mac!) ? ip! : [],
+    );
+    const stale = learnt?.flatMap(([, ip, link, mac]) =>
+      link === name && around.isFormerMac(row, ip!, mac!) ? ip! : [],
     );
     return {
       name,
@@ -101,8 +107,15 @@ export function readLinks(
       ...(/^(mac|ip)vlan$/.test(kind) && parent && { parent, mode: String(linkinfo?.info_data?.mode) }),
       ...(peer && { peer: settingsOf(peer) }),
       ...(wrongNeighbours?.length && { wrongNeighbours: wrongNeighbours.sort() }),
+      ...(stale?.length && { staleNeighbours: stale.sort() }),
     };
   });
+}
+
+/** The host's end of a container's veth. */
+export function peerOf(row: LinkRow, ports: Surroundings['ports']): LinkRow | undefined {
+  const other = row.linkinfo?.info_kind === 'veth' ? ports?.get(row.link_index) : undefined;
+  return other?.link_index === row.ifindex ? other : undefined;
 }
 
 const settingsOf = ({ mtu, flags, master }: LinkRow): NonNullable<Link['peer']> => ({

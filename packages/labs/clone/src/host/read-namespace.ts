@@ -2,7 +2,7 @@
 
 import type { BlindSpot, Firewall, Namespace } from './machine.js';
 import { readFirewall, rulesetText } from './read-firewall.js';
-import { type LinkRow, type Surroundings, readLinkRows } from './read-links.js';
+import { type LinkRow, type Surroundings, peerOf, readLinkRows } from './read-links.js';
 import { readNetwork } from './read-network.js';
 import { RESOLV_CONF, readFiles, readSysctls } from './read-settings.js';
 import { EMBEDDED_DNS } from './read-sockets.js';
@@ -16,6 +16,8 @@ export class NamespaceReader {
   /** By the id of a namespace; the host's is empty. */
   private readonly rows: ReadonlyMap<string, readonly LinkRow[] | undefined>;
   private readonly ports: NonNullable<Surroundings['ports']>;
+  /** The name of the host's link that each link is, or is plugged into. */
+  private readonly segments = new Map<LinkRow, string>();
 
   constructor(
     private readonly state: HostState,
@@ -23,6 +25,12 @@ export class NamespaceReader {
   ) {
     this.rows = new Map(['', ...ids].map((id) => [id, readLinkRows(state.within(id))]));
     this.ports = new Map(this.rows.get('')?.map((row) => [row.ifindex, row]));
+    for (const [id, rows = []] of this.rows) {
+      for (const row of rows) {
+        const segment = id === '' ? row.ifname : peerOf(row, this.ports)?.master;
+        if (segment !== undefined) this.segments.set(row, segment);
+      }
+    }
   }
 
   /** Undefined if its links are not known. */
@@ -54,7 +62,12 @@ export class NamespaceReader {
     if (rows === undefined) return undefined;
     const blindSpots: BlindSpot[] = [];
     return {
-      ...readNetwork(state, rows, { ...around, isWrongMac: this.isWrongMac }, blindSpots),
+      ...readNetwork(
+        state,
+        rows,
+        { ...around, isWrongMac: this.isWrongMac, isFormerMac: this.isFormerMac },
+        blindSpots,
+      ),
       sysctls: readSysctls(state, blindSpots),
       firewall: readFirewall(state, blindSpots),
       blindSpots,
@@ -66,6 +79,14 @@ export class NamespaceReader {
       .flat()
       .filter((row) => row?.addr_info.some(({ local }) => local === address));
     return holders.length > 0 && !holders.some((row) => row!.address === mac);
+  };
+
+  /** A machine on another link may have the same address, and one on the bridge may answer for another. */
+  private readonly isFormerMac = (link: LinkRow, address: string, mac: string): boolean => {
+    const own = this.segments.get(link);
+    const near = [...this.segments].flatMap(([row, segment]) => (segment === own ? row : []));
+    const isHeld = near.some((row) => row.address && row.addr_info.some(({ local }) => local === address));
+    return isHeld && !near.some((row) => row.address === mac);
   };
 }
 

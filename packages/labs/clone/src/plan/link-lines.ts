@@ -1,6 +1,7 @@
 // The commands that give a simulated namespace the links, tunnels and routes of a real one.
 
 import { createHash } from 'node:crypto';
+import { FORMER_MAC } from '@netreel/reach';
 import { FIRST_RULES, type Link, type LinkSettings, type Namespace, type Route, type Tunnel } from '../host/machine.js';
 import { commandLine, withInput } from './commands.js';
 import type { Nic } from './underlay.js';
@@ -44,7 +45,7 @@ function tablesText(tables: Namespace, absent: readonly string[]): string {
 
 /** A link that neither the lab nor Docker has made becomes a dummy, unless its kind can be rebuilt. */
 function linkWords(link: Link, { tunnels }: Namespace): string[][] {
-  const { name, kind, parent, mode = '', peer, addresses, wrongNeighbours = [] } = link;
+  const { name, kind, parent, mode = '', peer, addresses, wrongNeighbours = [], staleNeighbours = [] } = link;
   const isTunnel = tunnels.some((tunnel) => tunnel.link === name);
   const making = parent ? ['link', parent, 'type', kind, 'mode', mode] : ['type', isTunnel ? 'wireguard' : 'dummy'];
   return [
@@ -52,6 +53,7 @@ function linkWords(link: Link, { tunnels }: Namespace): string[][] {
     ...(peer ? [['peer', name, ...settingWords(peer)]] : []),
     ...addresses.map((each) => ['address', each, 'dev', name]),
     ...wrongNeighbours.map((each) => ['neighbour', each, 'dev', name, 'lladdr', FOREIGN_MAC]),
+    ...staleNeighbours.map((each) => ['neighbour', each, 'dev', name, 'lladdr', FORMER_MAC]),
   ];
 }
 

@@ -1,7 +1,7 @@
 // Plugs the interfaces of hosts that were read into the subnets of a lab, and lets the router play their gateways.
 
 import { OUTSIDE_ADDRESS6 } from '@netreel/host';
-import { SPARE_SUBNETS } from '@netreel/reach';
+import { SPARE_SUBNETS, inventedSiteName } from '@netreel/reach';
 import {
   type Cidr,
   broadcastOf,
@@ -231,7 +231,7 @@ export class Underlay {
   }
 }
 
-const nameOf = ({ address }: Cidr): string => `net-${formatIpv4(address).replaceAll('.', '-')}`;
+const nameOf = ({ address }: Cidr): string => inventedSiteName(address);
 
 export const addressesOf = ({ machine }: Host): string[] =>
   machine?.links.flatMap(({ addresses }) => addresses.map(withoutPrefix)) ?? [];

@@ -6,7 +6,7 @@ import { type ShellLine, joinShell, sh } from '@netreel/text';
 import { type Address, formatCidr, formatIpv4, inSubnet } from '@netreel/wire';
 import type { Resident } from '../../parties.js';
 import type { Cause, Explanation, Fix, Loss, LossCause, Place } from '../cause.js';
-import { commandFix } from '../fixes.js';
+import { commandFix, restartCommand } from '../fixes.js';
 import type { CauseId } from '../ids.js';
 import { type Attachment, type Scene, isSamePlace, networkName } from '../scene.js';
 
@@ -129,9 +129,9 @@ function takenRoute(
   };
 }
 
-const restartFix = (scene: Scene, { name, node, container }: Resident): Fix => ({
-  text: `restart ${name}, so that Docker sets up its interfaces anew`,
-  command: { host: scene.nodeName(node), line: sh`docker restart ${container!.name}` },
+const restartFix = (scene: Scene, owner: Resident): Fix => ({
+  text: `restart ${owner.name}, so that Docker sets up its interfaces anew`,
+  command: restartCommand(scene, owner),
 });
 
 /** A host's own interface: the one that has the address, or the one by which it would send. */

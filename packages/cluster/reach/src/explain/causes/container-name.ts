@@ -3,7 +3,7 @@
 import { isForeign, projectOf } from '../../fix/compose.js';
 import { isSelected } from '../../matrix.js';
 import type { Resident } from '../../parties.js';
-import { isClone } from '../../unseen.js';
+import { isInventedName } from '../../inventions.js';
 import type { Cause, Explanation, FailedLookup, LookupCause } from '../cause.js';
 import { publishedFix, reachFixes, targetFix } from '../fixes.js';
 import { announceFix, unheard } from '../gossip.js';
@@ -146,8 +146,7 @@ function onSharedNetwork(
     .attachments(server)
     .filter(({ network }) => shared.some(({ id }) => id === network.id))
     .flatMap(({ endpoint }) => [...endpoint.vipNames, ...endpoint.names])
-    // The real container has another id.
-    .filter((each) => !isClone(scene.fold.lab) || each !== container.id.slice(0, 12));
+    .filter((each) => !isInventedName(scene, server, each));
   if (served.length > 0 && !served.some((each) => each.toLowerCase() === name.toLowerCase())) {
     const text = `on ${listOf(shared.map(networkName))}, ${server.name} is called ${listOf(served)}, and not ${name}`;
     return { id: 'other-name', subject: [server.name, name], text, fixes: [targetFix(served[0]!, port)] };

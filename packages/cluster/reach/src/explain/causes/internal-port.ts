@@ -5,7 +5,7 @@ import type { PublishedPort } from '@netreel/engine';
 import { HOST_NETNS } from '@netreel/host';
 import { formatIpv4 } from '@netreel/wire';
 import { placeOf } from '../../fix/change.js';
-import type { Resident } from '../../parties.js';
+import { type Resident, serviceOf } from '../../parties.js';
 import type { Cause, Explanation, LossCause } from '../cause.js';
 import { fixOf, publishedPortsOf } from '../fixes.js';
 import { type Attachment, type Scene, listOf } from '../scene.js';
@@ -41,12 +41,18 @@ export const internalPort: LossCause = ({ reason, node, netns, isReply, packet }
   const ignored = ignoredPort(scene, owner, withheldPortsOf(scene, owner).find(isAsked)!);
   if (ignored !== undefined) return ignored;
   const networks = listOf(scene.attachments(owner).map(({ network }) => network.name));
+  const service = serviceOf(owner);
+  const remark = ', which lets it reach the internet too';
   const change = { kind: 'join', network: `${owner.container!.name}-public`, members: [placeOf(owner)] } as const;
   return {
     id: 'internal-port',
     subject: [owner.name],
     text: `${owner.name} is only on ${networks}, which is internal, so Docker publishes none of its ports`,
-    fixes: [fixOf(scene, change, ', which lets it reach the internet too')],
+    fixes: [
+      service === undefined
+        ? fixOf(scene, change, remark)
+        : { text: `put the service ${service} on an overlay that is not internal${remark}` },
+    ],
   };
 };
 

@@ -13,6 +13,7 @@ import {
 import { formatCidr, formatIpv4 } from '@netreel/wire';
 import { isEverybody } from '../../fix/addresses.js';
 import { addressesOf, entryOf } from '../../fix/site-words.js';
+import { atInventedSite } from '../../inventions.js';
 import { publicEndpoints } from '../../public-endpoints.js';
 import type { Cause, Explanation, Fix, Loss, LossCause } from '../cause.js';
 import { fixOf, targetFix } from '../fixes.js';
@@ -43,6 +44,8 @@ const siteRefusal: LossCause = (loss, scene) => {
   const found = scene.isRouter(loss.node) && loss.by?.kind === 'firewall' && siteRefusalOf(loss.by, scene.sites());
   if (!found) return undefined;
   const { site } = found;
+  const invented = atInventedSite(loss, scene, site, found.refusal);
+  if (invented !== undefined) return invented;
   const packet = (loss.packet.tunnel ?? loss.packet) as Refused['packet'];
   const ofSwarm = swarmTraffic(loss.packet, scene);
   const isOfSwarm =

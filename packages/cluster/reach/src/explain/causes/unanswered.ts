@@ -3,6 +3,7 @@
 import { HOST_NETNS } from '@netreel/host';
 import { sh } from '@netreel/text';
 import { formatIpv4 } from '@netreel/wire';
+import { commandOn } from '../../inventions.js';
 import type { Cause, LossCause } from '../cause.js';
 import { targetFix } from '../fixes.js';
 import { isLoopback } from '../scene.js';
@@ -22,7 +23,7 @@ const unanswered: LossCause = (loss, scene) => {
   if (reason !== 'unanswered') return undefined;
   const server = scene.containerAt(loss);
   if (server?.container!.status === 'paused') {
-    const command = { host: scene.nodeName(node), line: sh`docker unpause ${server.container.name}` };
+    const command = { host: scene.nodeName(node), line: commandOn(scene, sh`docker unpause`, server) };
     return {
       id: 'paused',
       subject: [server.name],
