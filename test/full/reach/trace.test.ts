@@ -183,7 +183,7 @@ describeLab(
       const [{ command, tried }] = lab().trace('app', '172.17.0.1:9100').fixes as [TraceAnswer['fixes'][0]];
       expect(command!.line).toBe('iptables -I INPUT -s 172.17.0.0/16 -d 172.17.0.1 -p tcp --dport 9100 -j ACCEPT');
       expect(tried!.closes).toEqual([]);
-      expect(tried!.opens!.map(({ from, port }) => `${from} ${port}`)).toEqual(['agent 9100/tcp', 'web 9100/tcp']);
+      expect(tried!.opens!.map(({ from, port }) => `${from} ${port}`)).toEqual(['web 9100/tcp']);
     });
   },
 );
