@@ -4,8 +4,8 @@ import { type Frame, PROTOCOL } from '@netreel/wire';
 import type { Conntrack, FlowEnd, NewFlow } from './conntrack.js';
 import type { Family } from './family.js';
 import type { RuleSet } from './rule-set.js';
-import type { FlowMatchState } from './tables.js';
-import { type Tuple, type TupleReader, copyOf, mayBegin, turned } from './tuple.js';
+import type { FlowMatchState, Tuple } from './tables.js';
+import { type TupleReader, copyOf, mayBegin, turned } from './tuple.js';
 
 /** The part of a filter that asks connection tracking. */
 export abstract class Tracker {
