@@ -2,6 +2,7 @@
 
 import type { Cause } from '../cause.js';
 import { cause as boundAddress } from './bound-address.js';
+import { cause as bridgedAnswer } from './bridged-answer.js';
 import { cause as brokenLink } from './broken-link.js';
 import { cause as containerName } from './container-name.js';
 import { cause as dockerRules } from './docker-rules.js';
@@ -51,6 +52,7 @@ import { cause as wrongPort } from './wrong-port.js';
 
 export const CAUSES: readonly Cause[] = [
   boundAddress,
+  bridgedAnswer,
   brokenLink,
   containerName,
   dockerRules,
