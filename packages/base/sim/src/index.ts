@@ -63,6 +63,7 @@ export const { RANK, MAX_NODES } = agenda;
 export import Agenda = agenda.Agenda;
 export type { Handler, Ticket } from './agenda.js';
 export const { defineRecords, FIRST_RECORD_NUMBER } = schema;
+export type { RowField, RowShape } from './schema.js';
 export type { Json, FrameBytes, FieldValues, FieldKind, RecordShape, RecordTable, RecordOf, AnyRecord }
   from './schema.js';
 export const { isRecord, isRecordIn, recordOf } = typedRecords;

@@ -47,6 +47,17 @@ export interface RecordShape {
   readonly fields: Readonly<Record<string, FieldKind>>;
   /** Of a message: its bulky `frame` or `json` field. A history may hold only the size and the digest of that. */
   readonly payload?: string;
+  /** A `json` field whose list of immutable objects is written as messages, in the protobuf field `rows`. */
+  readonly rows?: { readonly field: string; readonly shape: RowShape };
+}
+
+/** `hex` is a text of hexadecimal digits, written as bytes. A list of shapes is a `oneof`, and null if it has none. */
+export type RowField = 'text' | 'hex' | 'texts' | 'int' | 'ns' | 'ipv4' | 'mac' | 'flag' | readonly RowShape[];
+
+/** An object as a protobuf message. Fields and alternatives are numbered by position, so a released shape is fixed. */
+export interface RowShape {
+  readonly name: string;
+  readonly fields: Readonly<Record<string, RowField>>;
 }
 
 export type RecordTable = Readonly<Record<string, RecordShape>>;

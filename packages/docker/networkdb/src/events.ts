@@ -1,6 +1,7 @@
 // Changes of one host's copy of the eventually consistent half. `node` is a node's index: whom the row is about.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
+import { ENTRY_SHAPE } from './entry-shape.js';
 
 export const gossipEvents = defineRecords({
   /** The node is on the network. `address`: where its tunnel ends (VTEP). */
@@ -35,7 +36,8 @@ export const gossipEvents = defineRecords({
   /** It did not come back for a day: nothing of it is kept. */
   MemberForgotten: { number: 1203, fields: { node: 'int' } },
   /** `entries`: TableEntry[], new or newer than those that stood there. `unnoticed`: those who watch are not told. */
-  TableEntriesWritten: { number: 1204, fields: { network: 'text', entries: 'json', unnoticed: 'flag' } },
+  TableEntriesWritten: { number: 1204, fields: { network: 'text', entries: 'json', unnoticed: 'flag' },
+    rows: { field: 'entries', shape: ENTRY_SHAPE } },
   /** Tombstones that were due until `until` are gone. */
   TombstonesReaped: { number: 1205, fields: { network: 'text', until: 'ns' } },
   /** A host failed, and with it went all that it wrote, and on which networks it was. */

@@ -2,6 +2,7 @@
 // of its own, so that a fault rule can single it out.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
+import { ENTRY_SHAPE } from './entry-shape.js';
 
 export const gossipMessages = defineRecords({
   /** Are you there? Answered with the same number. */
@@ -19,7 +20,8 @@ export const gossipMessages = defineRecords({
   MemberSuspectSent: { number: 1216, fields: { node: 'int', incarnation: 'int', from: 'int' } },
   MemberDeadSent: { number: 1217, fields: { node: 'int', incarnation: 'int', from: 'int' } },
   /** As many changes of one network's tables as a packet holds. `entries`: TableEntry[]. */
-  TableEntriesSent: { number: 1219, fields: { network: 'text', entries: 'json' } },
+  TableEntriesSent: { number: 1219, fields: { network: 'text', entries: 'json' },
+    rows: { field: 'entries', shape: ENTRY_SHAPE } },
   /**
    * Push and pull: who is alive and on which network. First a digest of all that; where digests differ, each side
    * tells the other everything. `members`: SentMember[]. `attachments`: SentAttachment[].

@@ -5,6 +5,7 @@
 import { assert, type AnyRecord, type FieldKind, type RecordShape } from '@netreel/sim';
 import type { Reader } from 'protobufjs/minimal.js';
 import { Flaw, READERS, WRITERS, tagOf } from './fields.js';
+import { ROWS_NUMBER, RowCodec } from './rows.js';
 import type { Writer } from './writer.js';
 
 export interface CompiledRecord {
@@ -31,6 +32,8 @@ const NONE = {
   frame: () => ({ buffer: new Uint8Array(0), start: 0, end: 0 }),
 };
 
+const ROWS_TAG = tagOf(ROWS_NUMBER, 'bytes');
+
 function unknownField(type: string, tag: number): never {
   throw new Flaw(`${type} has no field ${tag >>> 3}: written by a newer version?`);
 }
@@ -42,31 +45,40 @@ export function compileRecord(type: string, shape: RecordShape): CompiledRecord 
     assert(/^[a-z][A-Za-z0-9]*$/.test(name) && name !== 'type', `${type} has a field that cannot be written: ${name}`);
   }
   assert(/^[A-Z][A-Za-z0-9]+$/.test(type), `not a record's name: ${type}`);
+  assert(!shape.rows || fields.length < ROWS_NUMBER, `a field of ${type} has the number of its rows`);
   const writer = (skipped?: string): CompiledRecord['write'] =>
-    evaluate(writerSource(type, fields, skipped)) as CompiledRecord['write'];
+    evaluate(writerSource(type, shape, skipped), shape) as CompiledRecord['write'];
   // Each function replaces itself at its first call.
   const record: CompiledRecord = {
     type, shape, tag: shape.number * 8 + 2,
     write: (to, body) => (record.write = writer())(to, body),
     writeWithoutPayload: (to, body) => (record.writeWithoutPayload = writer(shape.payload))(to, body),
-    read: (from, end) => (record.read = evaluate(readerSource(type, fields)) as CompiledRecord['read'])(from, end),
+    read: (from, end) =>
+      (record.read = evaluate(readerSource(type, shape), shape) as CompiledRecord['read'])(from, end),
   };
   return record;
 }
 
-function writerSource(type: string, fields: readonly (readonly [string, FieldKind])[], skipped?: string): string {
-  const lines = fields.map(([name, kind], index) => (name === skipped ? ''
-    : `  write.${kind}(writer, ${tagOf(index + 1, kind)}, body.${name}, '${type}.${name}');`));
+function writerSource(type: string, { fields, rows }: RecordShape, skipped?: string): string {
+  const lines = Object.entries(fields).map(([name, kind], index) => {
+    const line = `write.${kind}(writer, ${tagOf(index + 1, kind)}, body.${name}, '${type}.${name}');`;
+    if (name === rows?.field) return `const messages = rows.encode(body.${name}); if (messages.length === 0) ${line}`;
+    return name === skipped ? '' : line;
+  });
+  if (rows) lines.push(`for (const message of messages) writer.uint32(${ROWS_TAG}).bytes(message);`);
   return `(writer, body) => {\n${lines.join('\n')}\n}`;
 }
 
-function readerSource(type: string, fields: readonly (readonly [string, FieldKind])[]): string {
+function readerSource(type: string, shape: RecordShape): string {
+  const fields = Object.entries(shape.fields);
   const declare = fields.map(([, kind], index) => `let f${index} = ${DEFAULTS[kind]};`);
   const cases = fields.map(([, kind], index) => {
     const value = `read.${kind}(reader)`;
     const taken = kind === 'texts' ? `f${index}.push(${value})` : `f${index} = ${value}`;
     return `case ${tagOf(index + 1, kind)}: ${taken}; break;`;
   });
+  const list = fields.findIndex(([name]) => name === shape.rows?.field);
+  if (list >= 0) cases.push(`case ${ROWS_TAG}: (f${list} ??= []).push(rows.read(reader)); break;`);
   const members = fields.map(([name], index) => `, ${name}: f${index}`);
   return `(reader, end) => {
   ${declare.join(' ')}
@@ -81,7 +93,7 @@ function readerSource(type: string, fields: readonly (readonly [string, FieldKin
 }`;
 }
 
-function evaluate(source: string): unknown {
-  return new Function('write', 'read', 'none', 'unknownField', `'use strict'; return ${source};`)(
-    WRITERS, READERS, NONE, unknownField);
+function evaluate(source: string, { rows }: RecordShape): unknown {
+  return new Function('write', 'read', 'none', 'unknownField', 'rows', `'use strict'; return ${source};`)(
+    WRITERS, READERS, NONE, unknownField, rows && RowCodec.of(rows.shape));
 }

@@ -1,13 +1,16 @@
 // The tables as .proto files: the readable schema, and what any other program needs to read a history.
 
-import type { FieldKind, RecordShape, RecordTable } from '@netreel/sim';
+import type { FieldKind, RecordShape, RecordTable, RowShape } from '@netreel/sim';
 import { PROTO_TYPES } from './fields.js';
 import type { Room } from './rooms.js';
+import { ROWS_NUMBER, columnsOf } from './rows.js';
 
 const HEAD = `// Written by \`pnpm proto\` from the record tables; change those.
 syntax = "proto3";
 package netreel.v1;
 `;
+
+const ROWS_FILE = 'netreel/v1/rows.proto';
 
 /** `arrivesAfterAt` and `FdbLearned` as protobuf spells them. */
 export function snakeCase(name: string): string {
@@ -27,13 +30,39 @@ function messageText(type: string, shape: RecordShape): string {
     const note = notes.length > 0 ? `  // ${notes.join('; ')}` : '';
     return `  ${PROTO_TYPES[kind]} ${snakeCase(name)} = ${index + 1};${note}\n`;
   });
+  if (shape.rows) {
+    const { field, shape: { name } } = shape.rows;
+    lines.push(`  repeated ${name} rows = ${ROWS_NUMBER};  // the list, if \`${snakeCase(field)}\` is empty\n`);
+  }
   return `message ${type} {\n${lines.join('')}}\n`;
+}
+
+/** The message of a row, and those of its alternatives. */
+function rowTexts(shape: RowShape): string[] {
+  const columns = columnsOf(shape);
+  const lines = columns.map(({ key, kind, number }, index) => {
+    if (kind === 'hex') return `  bytes ${snakeCase(key)} = ${number};\n`;
+    if (typeof kind === 'string') return `  ${PROTO_TYPES[kind]} ${snakeCase(key)} = ${number};\n`;
+    const opening = columns[index - 1]?.key === key ? '' : `  oneof ${snakeCase(key)} {\n`;
+    const closing = columns[index + 1]?.key === key ? '' : '  }\n';
+    return `${opening}    ${kind.name} ${snakeCase(kind.name)} = ${number};\n${closing}`;
+  });
+  const alternatives = columns.flatMap(({ kind }) => (typeof kind === 'string' ? [] : rowTexts(kind)));
+  return [`message ${shape.name} {\n${lines.join('')}}\n`, ...alternatives];
 }
 
 /** The file of one table. */
 export function tableText(about: string, table: RecordTable): string {
   const messages = Object.entries(table).map(([type, shape]) => messageText(type, shape));
-  return `${HEAD}\n// ${about}\n\n${messages.join('\n')}`;
+  const imports = rowShapesOf(table).length === 0 ? '' : `\nimport "${ROWS_FILE}";\n`;
+  return `${HEAD}${imports}\n// ${about}\n\n${messages.join('\n')}`;
+}
+
+const rowShapesOf = (table: RecordTable): RowShape[] => Object.values(table).flatMap(({ rows }) => rows?.shape ?? []);
+
+function rowsText(rooms: readonly Room[]): string {
+  const shapes = new Set(rooms.flatMap(({ table }) => rowShapesOf(table)));
+  return `${HEAD}\n// The items of lists in records.\n\n${[...shapes].flatMap(rowTexts).join('\n')}`;
 }
 
 function oneofText(rooms: readonly Room[]): string {
@@ -106,6 +135,7 @@ export function protoFiles(rooms: readonly Room[], control: RecordTable): Readon
   const files = new Map<string, string>();
   files.set('netreel/v1/record.proto', recordText(rooms));
   for (const room of rooms) files.set(`netreel/v1/${room.name}.proto`, tableText(room.about, room.table));
+  files.set(ROWS_FILE, rowsText(rooms));
   files.set('netreel/v1/control.proto', controlText(control));
   return files;
 }

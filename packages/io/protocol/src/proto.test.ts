@@ -50,8 +50,8 @@ function foreign(kind: FieldKind, value: unknown): unknown {
 function foreignBody(body: AnyRecord): Record<string, unknown> {
   const shape = tables.concat([controlMessages]).map((table) => table[body.type]).find((found) => found !== undefined)!;
   const values = body as unknown as Record<string, unknown>;
-  return Object.fromEntries(Object.entries(shape.fields).map(([name, kind]) =>
-    [snakeCase(name), foreign(kind, values[name])]));
+  const fields = Object.entries(shape.fields).map(([name, kind]) => [snakeCase(name), foreign(kind, values[name])]);
+  return { ...Object.fromEntries(fields), ...shape.rows && { rows: [] } };
 }
 
 describe('the schema, read by a protobuf parser that knows no table', () => {
