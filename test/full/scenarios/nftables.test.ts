@@ -3,20 +3,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeMaker } from '@netreel/host';
-import { formatNft, tagOf } from '@netreel/kernel';
+import { formatNft, kernelEvents, tagOf } from '@netreel/kernel';
 import { readScenario } from '@netreel/scenario';
-import { ScenarioOperator, World } from '@netreel/world';
+import { isRecordIn } from '@netreel/sim';
+import { type CommitSink, ScenarioOperator, World } from '@netreel/world';
 
 const NFTABLES = { 'firewall-backend': 'nftables' };
 
 /** A line is typed on the host, unless it starts with `router:`. */
-function run(daemon: object, lines: readonly (string | object)[]) {
+function run(daemon: object, lines: readonly (string | object)[], sink: CommitSink = () => undefined) {
   const steps = lines.map((line) =>
     typeof line !== 'string' ? line : line.startsWith('router:') ? { router: line.slice(7) } : { host1: line },
   );
   const scenario = readScenario('nftables.yaml', JSON.stringify({ hosts: 1, engine: 29, daemon, steps }));
   const [maker, operator] = [new NodeMaker(), new ScenarioOperator(scenario)];
-  new World(scenario.lab, { become: (machine) => maker.become(machine) }).run(operator);
+  new World(scenario.lab, { become: (machine) => maker.become(machine), sink }).run(operator);
   return operator.results;
 }
 
@@ -96,6 +97,41 @@ it("writes the whole table again when an added rule jumps to a removed network's
     'docker network rm net >/dev/null; nft -j list ruleset | grep -c app0',
   ]);
   expect(said.slice(1)).toEqual(['', '0']);
+});
+
+it('records as many bytes for a container beside 16 others as beside 2', () => {
+  const bytesBeside = (count: number): number => {
+    const sizes: number[] = [];
+    const others = Array.from(
+      { length: count },
+      (_, index) =>
+        `docker run -d --name c${index} --network ${index % 2 ? 'net' : 'bridge'} -p ${9000 + index}:80 nginx`,
+    );
+    run(NFTABLES, ['docker network create net', ...others, WEB, 'docker rm -f c1'], ({ records }) => {
+      for (const { body } of records)
+        if (isRecordIn(kernelEvents, body) && body.type.startsWith('Nft')) sizes.push(JSON.stringify(body).length);
+    });
+    // An address and a port come, and another pair goes.
+    return sizes.slice(-4).reduce((sum, size) => sum + size);
+  };
+  expect(bytesBeside(16) / bytesBeside(2)).toBeLessThan(1.05);
+});
+
+it('lists the same rules and handles whether or not the table is loaded whole between the changes', () => {
+  const changes = [
+    'docker network create net',
+    WEB,
+    'docker run -d --network net -p 81:80 -p 127.0.0.1:82:80 nginx',
+    'docker run -d -p 83-84:83-84 nginx',
+    'docker restart web',
+    'docker rm -f web',
+  ];
+  const listings = (between: string): string[] =>
+    outputs(
+      NFTABLES,
+      changes.map((line) => `${line} >/dev/null; ${between}; nft -j list ruleset`),
+    );
+  expect(listings('true')).toEqual(listings('nft add table ip docker-bridges'));
 });
 
 it('leaves forwarding off, and then makes no network and does not start', () => {

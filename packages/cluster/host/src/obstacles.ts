@@ -12,6 +12,7 @@ const NETNS_CHANGES: ReadonlySet<KernelEvent['type']> = new Set([
   'RuleDeleted',
   'PolicySet',
   'NftTableSet',
+  'NftChainsRewritten',
   'QdiscAdded',
   'QdiscDeleted',
   'PolicyRouteAdded',

@@ -43,6 +43,7 @@ const FIREWALL_EVENTS: ReadonlySet<string> = new Set<KernelEvent['type']>([
   'RuleInserted',
   'RuleDeleted',
   'NftTableSet',
+  'NftChainsRewritten',
 ]);
 const SEPARATOR = 'next-part';
 

@@ -135,6 +135,8 @@ export const kernelEvents = defineRecords({
   IpsetDestroyed: { number: 3102, fields: { netns: 'text', name: 'text' } },
   /** A table of nftables, such as `inet filter`, with all its objects. An empty `json` deletes it. */
   NftTableSet: { number: 3103, fields: { netns: 'text', table: 'text', json: 'text' } },
+  /** Some chains of such a table were flushed and filled again. `changes` has an NftChainChange for each. */
+  NftChainsRewritten: { number: 3165, fields: { netns: 'text', table: 'text', changes: 'json' } },
   /**
    * A flow's first packet arrived or left. `reply…`: what its answers look like. Of ICMP `sourcePort` is the
    * identifier, `targetPort` type and code.

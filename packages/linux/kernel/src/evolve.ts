@@ -68,7 +68,7 @@ export function evolveKernel(tables: KernelTables, event: KernelEvent): void {
       return;
     }
     case 'FdbAged': forget(tables.links.get(event.bridge)?.base.fdb, event.mac); return;
-    case 'IpsetCreated': case 'IpsetChanged': case 'IpsetDestroyed': case 'NftTableSet':
+    case 'IpsetCreated': case 'IpsetChanged': case 'IpsetDestroyed': case 'NftTableSet': case 'NftChainsRewritten':
       return tables.netns.has(event.netns) ? evolveFilterObject(tables.filters, event) : undefined;
     case 'TableLoaded':
       if (tables.netns.has(event.netns)) evolveFilter(tables.filters, event);

@@ -79,6 +79,7 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
   IpsetChanged: ({ name, added }) => `ipset ${String(name)} ${added === '' ? 'loses' : 'gains'} entries`,
   IpsetDestroyed: ({ name }) => `ipset destroy ${String(name)}`,
   NftTableSet: ({ table, json }) => `nftables table ${String(table)} ${json === '' ? 'deleted' : 'written'}`,
+  NftChainsRewritten: ({ table }) => `nftables table ${String(table)} written`,
   FlowCreated: ({ netns, protocol: number, source, sourcePort, target, targetPort, state }, names) =>
     `${names.place(netns)} follows ${protocol(number)} ${ip(source)}:${Number(sourcePort)} to ` +
       `${ip(target)}:${Number(targetPort)}, ${String(state)}`,

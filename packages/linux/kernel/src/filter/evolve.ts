@@ -1,6 +1,7 @@
 // The only writer of the filter's tables. A namespace gets them with its first table, and loses them with itself.
 
 import type { KernelEvent } from '../events.js';
+import { type NftChainChange, rewriteChains } from './nft/chain-changes.js';
 import { compileNftTable } from './nft/table.js';
 import { parseRule } from './rule.js';
 import { BUILT_IN_CHAINS, type ChainRow, type FilterRow, type RuleRow, type TableKey, tableOf } from './tables.js';
@@ -10,7 +11,7 @@ import { TARGETS } from './targets.js';
 export type FilterEvent = Extract<KernelEvent, { readonly type: 'TableLoaded' | 'ChainCreated' | 'ChainDeleted'
   | 'PolicySet' | 'RuleAppended' | 'RuleInserted' | 'RuleDeleted' | FlowType }>;
 /** The events about ipsets and nftables. */
-export type FilterObjectEvent = Extract<KernelEvent, { readonly type: `Ipset${string}` | 'NftTableSet' }>;
+export type FilterObjectEvent = Extract<KernelEvent, { readonly type: `Ipset${string}` | `Nft${string}` }>;
 type FlowType = 'FlowCreated' | 'Flow6Created' | 'FlowChanged' | 'FlowExpired';
 
 /** Applies one event. Total, as all evolving is. */
@@ -38,6 +39,11 @@ export function evolveFilterObject(filters: Map<string, FilterRow>, event: Filte
   if (event.type === 'NftTableSet') {
     if (event.json === '') filter.nftables?.delete(event.table);
     else (filter.nftables ??= new Map()).set(event.table, compileNftTable(event.json));
+    return;
+  }
+  if (event.type === 'NftChainsRewritten') {
+    const table = filter.nftables?.get(event.table);
+    if (table !== undefined) filter.nftables!.set(event.table, rewriteChains(table, event.changes as NftChainChange[]));
     return;
   }
   filter.ipsets ??= new Map();

@@ -1,6 +1,7 @@
 // The filter's tables of one namespace: chains of rules, and the flows that it follows.
 
 import type { Address } from '@netreel/wire';
+import type { NftObject } from './nft/json.js';
 
 export type FlowMatchState = 'INVALID' | 'NEW' | 'RELATED' | 'ESTABLISHED' | 'UNTRACKED';
 
@@ -157,9 +158,23 @@ export interface NftRules {
   readonly bases: readonly BaseChain[];
 }
 
-/** `json` is the list of the table's objects, as in libnftables-json(5). */
-export interface NftTableRow extends Readonly<Record<IpVersion, NftRules>> {
+/** A rule of nftables as it was written. */
+export interface NftRuleRow {
+  /** Its properties, as in libnftables-json(5). */
   readonly json: string;
+  readonly handle: number;
+  /** See RankedNftRule. A rule that came with a whole table has none. */
+  readonly rank: number | undefined;
+  /** What it was compiled to, if that stays valid when other rules change. */
+  readonly compiled: Readonly<Record<IpVersion, readonly RuleRow[]>> | undefined;
+}
+
+/** A table of nftables. A change replaces the row. */
+export interface NftTableRow extends Readonly<Record<IpVersion, NftRules>> {
+  /** All but the rules, as in libnftables-json(5). The table itself is the first. */
+  readonly objects: readonly (readonly [tag: string, body: NftObject])[];
+  /** By the key of each chain, in the order of their listing. */
+  readonly rules: ReadonlyMap<string, readonly NftRuleRow[]>;
 }
 
 export type TableName = 'nat' | 'filter' | 'mangle' | 'raw' | 'security';

@@ -22,6 +22,12 @@ interface Chain {
   readonly table: TableKey;
   readonly name: string;
 }
+/** What the sources need in one table of nftables, while the daemon's version and settings stay. */
+interface KnownParts {
+  readonly context: NftContext;
+  readonly base: NftPart;
+  readonly bySource: WeakMap<RuleSource, NftPart>;
+}
 
 export class Firewall {
   /** By owner, in the order in which they were written. */
@@ -31,6 +37,8 @@ export class Firewall {
   private writtenBy: EngineProfile | undefined = undefined;
   private writtenWith: DaemonSettings | undefined = undefined;
   private hasIngress = false;
+  private readonly nftTables: Partial<Record<IpVersion, NftTable>> = {};
+  private readonly knownParts: Partial<Record<IpVersion, KnownParts>> = {};
 
   constructor(
     private readonly kernel: Kernel,
@@ -192,7 +200,7 @@ export class Firewall {
   private renewNftTables(): void {
     if (!this.profile().has('nftables-backend')) return;
     for (const version of this.families) {
-      const table = new NftTable(this.kernel, this.netns, version);
+      const table = this.nftTable(version);
       if (this.usesNftables) table.write(this.nftParts(version));
       else table.delete();
     }
@@ -200,20 +208,26 @@ export class Firewall {
 
   private updateNftTables(source: RuleSource, isAdded: boolean): void {
     for (const version of this.usesNftables ? this.families : []) {
-      const part = source.nftables?.(this.nftContext(version));
-      if (part === undefined || part.rules.length === 0) continue;
-      new NftTable(this.kernel, this.netns, version).update(part, isAdded, this.nftParts(version));
+      const part = partOf(source, this.currentParts(version));
+      if (part.rules.length > 0) this.nftTable(version).update(part, isAdded, this.nftParts(version));
     }
   }
 
-  private nftParts(version: IpVersion): NftPart[] {
-    const context = this.nftContext(version);
-    const parts = [...this.sets.values()].flatMap(({ source }) => source.nftables?.(context) ?? []);
-    return [{ rules: baseRules(context) }, ...parts.filter(({ rules }) => rules.length > 0)];
+  private nftTable(version: IpVersion): NftTable {
+    return (this.nftTables[version] ??= new NftTable(this.kernel, this.netns, version));
   }
 
-  private nftContext(version: IpVersion): NftContext {
-    return { version, profile: this.profile(), settings: this.settings };
+  private nftParts(version: IpVersion): NftPart[] {
+    const known = this.currentParts(version);
+    const parts = [...this.sets.values()].map(({ source }) => partOf(source, known));
+    return [known.base, ...parts.filter(({ rules }) => rules.length > 0)];
+  }
+
+  private currentParts(version: IpVersion): KnownParts {
+    const context = { version, profile: this.profile(), settings: this.settings };
+    const known = this.knownParts[version];
+    if (known?.context.profile === context.profile && known.context.settings === context.settings) return known;
+    return (this.knownParts[version] = { context, base: { rules: baseRules(context) }, bySource: new WeakMap() });
   }
 
   private writeChains(): void {
@@ -301,6 +315,11 @@ export class Firewall {
   private textsIn(table: TableKey, chain: string): readonly string[] {
     return this.kernel.tables.filters.get(this.netns)?.tables.get(table)?.get(chain)?.rules.map(formatRule) ?? [];
   }
+}
+
+function partOf(source: RuleSource, { context, bySource }: KnownParts): NftPart {
+  if (!bySource.has(source)) bySource.set(source, source.nftables?.(context) ?? { rules: [] });
+  return bySource.get(source)!;
 }
 
 /** The rules that a daemon has without any network. */

@@ -1,7 +1,15 @@
 // Docker's table of one family under the nftables backend. A change rewrites only the chains that it touches, so an
 // administrator's edits of the others stay, and so does the loss of a flushed chain.
 
-import { type IpVersion, type Kernel, type NftObject, tagOf } from '@netreel/kernel';
+import {
+  type IpVersion,
+  type Kernel,
+  type NftObject,
+  type NftTableRow,
+  listNftTable,
+  nftChainChanges,
+} from '@netreel/kernel';
+import { NftRanks } from './nft-ranks.js';
 import { BASE_CHAINS, CHAIN_KINDS, type NftRule, chainOf, mapOf } from './nft-rules.js';
 
 /** The backend has a table of this name in the families `ip` and `ip6`. */
@@ -28,6 +36,8 @@ const chainsOf = (bridge?: string): string[] =>
 
 export class NftTable {
   private readonly family: string;
+  private readonly key: string;
+  private readonly ranks: NftRanks;
 
   constructor(
     private readonly kernel: Kernel,
@@ -35,6 +45,8 @@ export class NftTable {
     version: IpVersion,
   ) {
     this.family = version === 4 ? 'ip' : 'ip6';
+    this.key = `${this.family} ${DOCKER_TABLE}`;
+    this.ranks = new NftRanks({ family: this.family, table: DOCKER_TABLE });
   }
 
   /** Replaces the table. */
@@ -48,12 +60,15 @@ export class NftTable {
 
   /** `parts` are all that the table should have from now on. They include `changed` unless that is removed. */
   update(changed: NftPart, isAdded: boolean, parts: readonly NftPart[]): void {
-    const listing = this.declared(this.read());
     const { bridge } = changed;
+    const chains = [...new Set([...chainsOf(bridge), ...changed.rules.map(({ chain }) => chain)])];
+    const row = this.tables()?.get(this.key);
+    if (bridge === undefined && row !== undefined && declaresAll(row, chains)) return this.rewrite(row, chains, parts);
+    const listing = this.declared(this.read());
     const wasDispatched = bridge === undefined || dispatch(listing, bridge, isAdded);
     // nft refuses to delete an element that is gone, and Docker then writes the whole table.
     if (!isAdded && !wasDispatched) return this.write(parts);
-    this.fill(listing, [...chainsOf(bridge), ...changed.rules.map(({ chain }) => chain)], parts);
+    this.fill(listing, chains, parts);
     const gone = isAdded ? [] : chainsOf(bridge);
     // Nor does it delete a chain to which an administrator's rule jumps.
     if (gone.some((target) => JSON.stringify(listing).includes(JSON.stringify({ target })))) return this.write(parts);
@@ -62,12 +77,19 @@ export class NftTable {
   }
 
   delete(): void {
-    if (this.tables()?.has(`${this.family} ${DOCKER_TABLE}`) === true) this.set('');
+    if (this.tables()?.has(this.key) === true) this.set('');
+  }
+
+  /** Gives chains that exist their rules anew, and records only the difference. */
+  private rewrite(row: NftTableRow, chains: readonly string[], parts: readonly NftPart[]): void {
+    const changes = nftChainChanges(row, this.ranks.byChain(chains, parts.map(rulesOf)));
+    if (changes.length > 0)
+      this.kernel.typed.changeFilter({ type: 'NftChainsRewritten', netns: this.netns, table: this.key, changes });
   }
 
   /** Adds the maps that are missing. */
   private declared(listing: Listing): Listing {
-    const missing = CHAIN_KINDS.map(mapOf).filter((name) => !has(listing, 'map', name));
+    const missing = CHAIN_KINDS.map(mapOf).filter((name) => !has(listing.named, 'map', name));
     for (const name of missing)
       listing.named.push(['map', this.created(listing, { name, type: 'ifname', map: 'verdict' })]);
     return listing;
@@ -78,15 +100,13 @@ export class NftTable {
     const names = new Set<unknown>(chains);
     for (const name of names) {
       const chain = BASE_CHAINS.find((each) => each.name === name) ?? { name };
-      if (!has(listing, 'chain', name)) listing.named.push(['chain', this.created(listing, chain)]);
+      if (!has(listing.named, 'chain', name)) listing.named.push(['chain', this.created(listing, chain)]);
     }
-    const wanted = parts.flatMap(({ rules }) => rules.filter(({ chain }) => names.has(chain)));
-    // Two bindings of a container's port share the rule that opens it. That comes before the chain's closing drop.
-    const distinct = [...new Map(wanted.map((rule) => [JSON.stringify(rule), rule])).values()];
-    const ordered = [...distinct.filter(({ isLast }) => !isLast), ...distinct.filter(({ isLast }) => isLast)];
+    const wanted = [...this.ranks.byChain(chains, parts.map(rulesOf)).values()].flat();
+    wanted.sort((one, other) => one.rank - other.rank);
     listing.rules = [
       ...listing.rules.filter(({ chain }) => !names.has(chain)),
-      ...ordered.map(({ chain, comment, expr }) => this.created(listing, { chain, comment, expr })),
+      ...wanted.map(({ json }) => this.created(listing, JSON.parse(json) as NftObject)),
     ];
   }
 
@@ -96,12 +116,10 @@ export class NftTable {
 
   /** Empty if the kernel has no such table. */
   private read(): Listing {
-    const json =
-      this.tables()?.get(`${this.family} ${DOCKER_TABLE}`)?.json
-      ?? JSON.stringify([{ table: { family: this.family, name: DOCKER_TABLE, handle: this.freeHandle() } }]);
-    const [[, table] = ['', {}], ...objects] = objectsIn(json);
+    const row = this.tables()?.get(this.key);
+    const [first, ...objects] = row === undefined ? [] : listNftTable(row);
     return {
-      table,
+      table: first?.[1] ?? { family: this.family, name: DOCKER_TABLE, handle: this.freeHandle() },
       named: objects.filter(([tag]) => tag !== 'rule'),
       rules: objects.filter(([tag]) => tag === 'rule').map(([, body]) => body),
       lastHandle: highestHandle(objects),
@@ -112,32 +130,37 @@ export class NftTable {
   private store({ table, named, rules }: Listing): void {
     const places = new Map(named.map(([tag, { name }], place) => [tag === 'chain' ? name : tag, place]));
     const sorted = [...rules].sort((one, other) => places.get(one.chain)! - places.get(other.chain)!);
-    const objects = [...named.map(([tag, body]) => ({ [tag]: body })), ...sorted.map((rule) => ({ rule }))];
-    this.set(JSON.stringify([{ table }, ...objects]));
+    const json = jsonOf([['table', table], ...named, ...sorted.map((rule) => ['rule', rule] as const)]);
+    const row = this.tables()?.get(this.key);
+    if (row === undefined || json !== jsonOf(listNftTable(row))) this.set(json);
   }
 
   private set(json: string): void {
-    const table = `${this.family} ${DOCKER_TABLE}`;
-    if (json !== this.tables()?.get(table)?.json)
-      this.kernel.typed.changeFilter({ type: 'NftTableSet', netns: this.netns, table, json });
+    this.kernel.typed.changeFilter({ type: 'NftTableSet', netns: this.netns, table: this.key, json });
   }
 
-  private tables(): ReadonlyMap<string, { readonly json: string }> | undefined {
+  private tables(): ReadonlyMap<string, NftTableRow> | undefined {
     return this.kernel.tables.filters.get(this.netns)?.nftables;
   }
 
   private freeHandle(): number {
-    return 1 + highestHandle([...(this.tables()?.values() ?? [])].map(({ json }) => objectsIn(json)[0]!));
+    return 1 + highestHandle([...(this.tables()?.values() ?? [])].map(({ objects }) => objects[0]!));
   }
 }
 
-const objectsIn = (json: string): Listing['named'] =>
-  (JSON.parse(json) as unknown[]).map(tagOf).map(([tag, body]) => [tag, body]);
+const rulesOf = ({ rules }: NftPart): readonly NftRule[] => rules;
+
+const jsonOf = (objects: NftTableRow['objects']): string =>
+  JSON.stringify(objects.map(([tag, body]) => ({ [tag]: body })));
+
+/** Whether the table has Docker's maps and these chains. */
+const declaresAll = ({ objects }: NftTableRow, chains: readonly string[]): boolean =>
+  CHAIN_KINDS.every((kind) => has(objects, 'map', mapOf(kind))) && chains.every((name) => has(objects, 'chain', name));
 
 const highestHandle = (objects: Listing['named']): number =>
   objects.reduce((highest, [, { handle }]) => (typeof handle === 'number' ? Math.max(highest, handle) : highest), 0);
 
-const has = ({ named }: Listing, kind: string, wanted: unknown): boolean =>
+const has = (named: NftTableRow['objects'], kind: string, wanted: unknown): boolean =>
   named.some(([tag, { name }]) => tag === kind && name === wanted);
 
 /** Adds or deletes a bridge's element in each map. Returns whether all had one. */

@@ -7,8 +7,10 @@ import {
   type ChainRow,
   EMPTY_RULE,
   type IpVersion,
+  type NftRuleRow,
   type NftRules,
   type NftTableRow,
+  type RuleRow,
   UNKNOWN,
 } from '../tables.js';
 import { chainKey } from './actions.js';
@@ -20,41 +22,103 @@ import { numberIn, rangeOf } from './values.js';
 
 /** Puts the chains of devices outside all chains of IP, whose priorities have 32 bits. */
 const DEVICE_PRIORITY = 0x2_0000_0000;
+/** Statements that keep a state, or may add a chain to the table. */
+const COMPILED_WITH_TABLE = /^(set|meter|limit|mangle|notrack)$/;
+
+/** The chains of a table for one family of packets, while they get their rules. */
+interface Draft extends NftRules {
+  readonly chains: Map<string, ChainRow>;
+}
 
 /** `json` lists the table and its objects, each rule with a chain that exists. */
 export function compileNftTable(json: string): NftTableRow {
-  const all = listOf(JSON.parse(json)).map(tagOf);
-  const ofKind = (kind: string): NftObject[] => all.filter(([tag]) => tag === kind).map(([, body]) => body);
-  const [{ family, name, flags } = {}] = ofKind('table');
-  const table = { family: formatNft(family), table: formatNft(name) };
+  const all = listOf(JSON.parse(json))
+    .map(tagOf)
+    .map(([tag, body]) => [tag, body] as const);
+  const rules = new Map(bodiesOf(all, 'chain').map(({ name }): [string, NftRuleRow[]] => [chainKey(name), []]));
+  for (const body of bodiesOf(all, 'rule')) {
+    const rule = { json: JSON.stringify(body), handle: handleOf(body), rank: undefined, compiled: undefined };
+    rules.get(chainKey(body.chain))?.push(rule);
+  }
+  return linkTable(
+    all.filter(([tag]) => tag !== 'rule'),
+    rules,
+  );
+}
+
+/** The table, its objects and its rules, in the order of `nft list`. */
+export function listNftTable({ objects, rules }: NftTableRow): NftTableRow['objects'] {
+  const bodies = [...rules.values()].flat().map((rule) => ({ ...bodyOf(rule), handle: rule.handle }));
+  return [...objects, ...bodies.map((body) => ['rule', body] as const)];
+}
+
+/** Compiles the rules that are not compiled yet, and puts all into new chains. */
+export function linkTable(objects: NftTableRow['objects'], written: NftTableRow['rules']): NftTableRow {
+  const scope = scopeOf(objects, written);
+  const drafts = { 4: draftOf(objects, scope, 4), 6: draftOf(objects, scope, 6) };
+  // A rule that fills a set changes the meaning of those that read it.
+  const areIndependent = scope.filledSets.size === 0;
+  const rowsOf = (body: NftObject, version: IpVersion): RuleRow[] => {
+    const { chains } = drafts[version];
+    return chains.size === 0 ? [] : compileRule(body, { ...scope, version }, chains);
+  };
+  const linkChain = (key: string, rules: readonly NftRuleRow[]): NftRuleRow[] => {
+    const [chain4, chain6] = [drafts[4].chains.get(key), drafts[6].chains.get(key)];
+    const append = (compiled: NonNullable<NftRuleRow['compiled']>): void => {
+      for (const row of compiled[4]) chain4!.rules.push(row);
+      for (const row of compiled[6]) chain6!.rules.push(row);
+    };
+    return rules.map((rule) => {
+      if (areIndependent && rule.compiled !== undefined) {
+        append(rule.compiled);
+        return rule;
+      }
+      const body = bodyOf(rule);
+      const compiled = { 4: rowsOf(body, 4), 6: rowsOf(body, 6) };
+      append(compiled);
+      const isKept = areIndependent && !statementsOf(body).some(([tag]) => COMPILED_WITH_TABLE.test(tag));
+      return { ...rule, compiled: isKept ? compiled : undefined };
+    });
+  };
+  return { objects, rules: new Map([...written].map(([key, rules]) => [key, linkChain(key, rules)])), ...drafts };
+}
+
+/** 0 for an object without one. */
+export const handleOf = ({ handle }: NftObject): number => (typeof handle === 'number' ? handle : 0);
+
+const bodyOf = ({ json }: NftRuleRow): NftObject => JSON.parse(json) as NftObject;
+const statementsOf = ({ expr }: NftObject): ReturnType<typeof tagOf>[] => listOf(expr).map(tagOf);
+const bodiesOf = (all: NftTableRow['objects'], kind: string): NftObject[] =>
+  all.filter(([tag]) => tag === kind).map(([, body]) => body);
+
+function scopeOf(all: NftTableRow['objects'], written: NftTableRow['rules']): Omit<Scope, 'version'> {
+  const [{ family, name } = {}] = bodiesOf(all, 'table');
   const objects = new Map(
     all.map(([tag, body]) => [`${tag === 'set' || tag === 'map' ? '@' : `${tag} `}${formatNft(body.name)}`, body]),
   );
+  const uncompiled = [...written.values()].flatMap((rules) => rules.filter(({ compiled }) => compiled === undefined));
   const filledSets = new Map<string, number>();
-  for (const [tag, { set, elem }] of ofKind('rule').flatMap(({ expr }) => listOf(expr).map(tagOf))) {
+  for (const [tag, { set, elem }] of uncompiled.map(bodyOf).flatMap(statementsOf)) {
     const timeout = tagOf(elem)[1].timeout ?? objects.get(formatNft(set))?.timeout;
     if (tag === 'set') filledSets.set(formatNft(set), numberIn(timeout) ?? 0);
   }
-  const elements: Scope['elements'] = new Map();
-  const rulesFor = (version: IpVersion): NftRules => {
-    const chains = new Map<string, ChainRow>();
-    const isOther = version === 4 ? family === 'ip6' : family === 'ip' || family === 'arp';
-    if (isOther || listOf(flags).includes('dormant')) return { chains, bases: [] };
-    const bases = ofKind('chain').flatMap((body) => {
-      const policy = body.hook === undefined ? '' : body.policy === 'drop' ? 'DROP' : 'ACCEPT';
-      const nft = { ...table, chain: formatNft(body.name) };
-      const quote = `nft add chain ${nft.family} ${nft.table} ${nft.chain} { policy ${policy.toLowerCase()}; }`;
-      const chain: ChainRow = { name: chainKey(body.name), policy, rules: [], quote, nft };
-      chains.set(chain.name, chain);
-      return policy === '' ? [] : basesOf(body, chain);
-    });
-    const scope = { version, ...table, objects, filledSets, elements };
-    for (const rule of ofKind('rule')) {
-      for (const row of compileRule(rule, scope, chains)) chains.get(chainKey(rule.chain))?.rules.push(row);
-    }
-    return { chains, bases };
-  };
-  return { json, 4: rulesFor(4), 6: rulesFor(6) };
+  return { family: formatNft(family), table: formatNft(name), objects, filledSets, elements: new Map() };
+}
+
+/** It has no chains if the table does not see such packets. */
+function draftOf(all: NftTableRow['objects'], { family, table }: Omit<Scope, 'version'>, version: IpVersion): Draft {
+  const chains = new Map<string, ChainRow>();
+  const isOther = version === 4 ? family === 'ip6' : family === 'ip' || family === 'arp';
+  if (isOther || listOf(bodiesOf(all, 'table')[0]?.flags).includes('dormant')) return { chains, bases: [] };
+  const bases = bodiesOf(all, 'chain').flatMap((body) => {
+    const policy = body.hook === undefined ? '' : body.policy === 'drop' ? 'DROP' : 'ACCEPT';
+    const nft = { family, table, chain: formatNft(body.name) };
+    const quote = `nft add chain ${family} ${table} ${nft.chain} { policy ${policy.toLowerCase()}; }`;
+    const chain: ChainRow = { name: chainKey(body.name), policy, rules: [], quote, nft };
+    chains.set(chain.name, chain);
+    return policy === '' ? [] : basesOf(body, chain);
+  });
+  return { chains, bases };
 }
 
 /**

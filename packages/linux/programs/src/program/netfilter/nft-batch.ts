@@ -6,8 +6,8 @@ import {
   TABLE_NAMES,
   compileNftTable,
   formatNft,
+  listNftTable,
   tableKey,
-  tagOf,
 } from '@netreel/kernel';
 import type { Sys } from '@netreel/process';
 import { reportUnknown } from './caveats.js';
@@ -35,8 +35,8 @@ export class NftBatch {
   private readonly flushedVersions = new Set<4 | 6>();
 
   constructor(private readonly sys: Sys) {
-    for (const { json } of sys.net.filter!()?.nftables?.values() ?? []) {
-      for (const [kind, body] of (JSON.parse(json) as unknown[]).map(tagOf)) this.apply('add', kind, body);
+    for (const row of sys.net.filter!()?.nftables?.values() ?? []) {
+      for (const [kind, body] of listNftTable(row)) this.apply('add', kind, body);
     }
     this.changed.clear();
   }
