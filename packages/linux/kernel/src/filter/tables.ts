@@ -158,13 +158,21 @@ export interface NftRules {
   readonly bases: readonly BaseChain[];
 }
 
+/** A rule of a transaction that fills chains of nftables. */
+export type RankedNftRule = {
+  /** The rules of a transaction have different ranks, and are written in their ascending order. */
+  readonly rank: number;
+  /** Its properties without a handle, as in libnftables-json(5). */
+  readonly json: string;
+};
+
 /** A rule of nftables as it was written. */
 export interface NftRuleRow {
-  /** Its properties, as in libnftables-json(5). */
-  readonly json: string;
+  readonly body: NftObject;
+  /** Replaces that of `body`. */
   readonly handle: number;
-  /** See RankedNftRule. A rule that came with a whole table has none. */
-  readonly rank: number | undefined;
+  /** Undefined for a rule that came with a whole table. */
+  readonly ranked: RankedNftRule | undefined;
   /** What it was compiled to, if that stays valid when other rules change. */
   readonly compiled: Readonly<Record<IpVersion, readonly RuleRow[]>> | undefined;
 }

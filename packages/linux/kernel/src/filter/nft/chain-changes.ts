@@ -2,17 +2,10 @@
 // All their rules get new handles, in the order of writing, which may alternate between the chains. Ranks carry that
 // order from one transaction to the next, so a difference need not name the rules that stay.
 
-import type { NftRuleRow, NftTableRow } from '../tables.js';
+import type { NftRuleRow, NftTableRow, RankedNftRule } from '../tables.js';
 import { chainKey } from './actions.js';
+import type { NftObject } from './json.js';
 import { handleOf, linkTable } from './table.js';
-
-/** A rule to be written. */
-export type RankedNftRule = {
-  /** The rules of a transaction have different ranks, and are written in their ascending order. */
-  readonly rank: number;
-  /** Its properties without a handle, as in libnftables-json(5). */
-  readonly json: string;
-};
 
 /** The chain also loses all rules that have no rank. */
 export type NftChainChange = {
@@ -30,7 +23,7 @@ export function nftChainChanges(
     const held = table.rules.get(chainKey(chain)) ?? [];
     if (held.length + rules.length === 0) return [];
     const unmatched = new Map<number, string>();
-    for (const { rank, json } of held) if (rank !== undefined) unmatched.set(rank, json);
+    for (const { ranked } of held) if (ranked !== undefined) unmatched.set(ranked.rank, ranked.json);
     const added: RankedNftRule[] = [];
     for (const { rank, json } of rules) {
       if (unmatched.get(rank) === json) unmatched.delete(rank);
@@ -43,21 +36,22 @@ export function nftChainChanges(
 /** The table after the changes. Those of a chain that does not exist have no effect. */
 export function rewriteChains(table: NftTableRow, changes: readonly NftChainChange[]): NftTableRow {
   const rules = new Map(table.rules);
-  const writes: (RankedNftRule & Pick<NftRuleRow, 'compiled'> & { readonly into: NftRuleRow[] })[] = [];
+  const writes: (Omit<NftRuleRow, 'handle'> & { readonly ranked: RankedNftRule; readonly into: NftRuleRow[] })[] = [];
   for (const { chain, removedRanks, added } of changes) {
     const held = table.rules.get(chainKey(chain));
     if (held === undefined) continue;
     const into: NftRuleRow[] = [];
     rules.set(chainKey(chain), into);
     const removed = new Set(removedRanks);
-    for (const { rank, json, compiled } of held) {
-      if (rank !== undefined && !removed.has(rank)) writes.push({ rank, json, compiled, into });
+    for (const { body, ranked, compiled } of held) {
+      if (ranked !== undefined && !removed.has(ranked.rank)) writes.push({ body, ranked, compiled, into });
     }
-    for (const { rank, json } of added) writes.push({ rank, json, compiled: undefined, into });
+    for (const ranked of added)
+      writes.push({ body: JSON.parse(ranked.json) as NftObject, ranked, compiled: undefined, into });
   }
-  writes.sort((one, other) => one.rank - other.rank);
+  writes.sort((one, other) => one.ranked.rank - other.ranked.rank);
   let handle = lastHandleOf(table);
-  for (const { rank, json, compiled, into } of writes) into.push({ json, handle: ++handle, rank, compiled });
+  for (const { body, ranked, compiled, into } of writes) into.push({ body, handle: ++handle, ranked, compiled });
   return linkTable(table.objects, rules);
 }
 

@@ -37,7 +37,7 @@ export function compileNftTable(json: string): NftTableRow {
     .map(([tag, body]) => [tag, body] as const);
   const rules = new Map(bodiesOf(all, 'chain').map(({ name }): [string, NftRuleRow[]] => [chainKey(name), []]));
   for (const body of bodiesOf(all, 'rule')) {
-    const rule = { json: JSON.stringify(body), handle: handleOf(body), rank: undefined, compiled: undefined };
+    const rule = { body, handle: handleOf(body), ranked: undefined, compiled: undefined };
     rules.get(chainKey(body.chain))?.push(rule);
   }
   return linkTable(
@@ -48,7 +48,7 @@ export function compileNftTable(json: string): NftTableRow {
 
 /** The table, its objects and its rules, in the order of `nft list`. */
 export function listNftTable({ objects, rules }: NftTableRow): NftTableRow['objects'] {
-  const bodies = [...rules.values()].flat().map((rule) => ({ ...bodyOf(rule), handle: rule.handle }));
+  const bodies = [...rules.values()].flat().map(({ body, handle }) => ({ ...body, handle }));
   return [...objects, ...bodies.map((body) => ['rule', body] as const)];
 }
 
@@ -56,11 +56,12 @@ export function listNftTable({ objects, rules }: NftTableRow): NftTableRow['obje
 export function linkTable(objects: NftTableRow['objects'], written: NftTableRow['rules']): NftTableRow {
   const scope = scopeOf(objects, written);
   const drafts = { 4: draftOf(objects, scope, 4), 6: draftOf(objects, scope, 6) };
+  const scopes = { 4: { ...scope, version: 4 }, 6: { ...scope, version: 6 } } as const;
   // A rule that fills a set changes the meaning of those that read it.
   const areIndependent = scope.filledSets.size === 0;
   const rowsOf = (body: NftObject, version: IpVersion): RuleRow[] => {
     const { chains } = drafts[version];
-    return chains.size === 0 ? [] : compileRule(body, { ...scope, version }, chains);
+    return chains.size === 0 ? [] : compileRule(body, scopes[version], chains);
   };
   const linkChain = (key: string, rules: readonly NftRuleRow[]): NftRuleRow[] => {
     const [chain4, chain6] = [drafts[4].chains.get(key), drafts[6].chains.get(key)];
@@ -73,11 +74,11 @@ export function linkTable(objects: NftTableRow['objects'], written: NftTableRow[
         append(rule.compiled);
         return rule;
       }
-      const body = bodyOf(rule);
+      const { body, handle, ranked } = rule;
       const compiled = { 4: rowsOf(body, 4), 6: rowsOf(body, 6) };
       append(compiled);
-      const isKept = areIndependent && !statementsOf(body).some(([tag]) => COMPILED_WITH_TABLE.test(tag));
-      return { ...rule, compiled: isKept ? compiled : undefined };
+      const isKept = areIndependent && !statementsOf(rule).some(([tag]) => COMPILED_WITH_TABLE.test(tag));
+      return { body, handle, ranked, compiled: isKept ? compiled : undefined };
     });
   };
   return { objects, rules: new Map([...written].map(([key, rules]) => [key, linkChain(key, rules)])), ...drafts };
@@ -86,8 +87,7 @@ export function linkTable(objects: NftTableRow['objects'], written: NftTableRow[
 /** 0 for an object without one. */
 export const handleOf = ({ handle }: NftObject): number => (typeof handle === 'number' ? handle : 0);
 
-const bodyOf = ({ json }: NftRuleRow): NftObject => JSON.parse(json) as NftObject;
-const statementsOf = ({ expr }: NftObject): ReturnType<typeof tagOf>[] => listOf(expr).map(tagOf);
+const statementsOf = ({ body: { expr } }: NftRuleRow): ReturnType<typeof tagOf>[] => listOf(expr).map(tagOf);
 const bodiesOf = (all: NftTableRow['objects'], kind: string): NftObject[] =>
   all.filter(([tag]) => tag === kind).map(([, body]) => body);
 
@@ -98,7 +98,7 @@ function scopeOf(all: NftTableRow['objects'], written: NftTableRow['rules']): Om
   );
   const uncompiled = [...written.values()].flatMap((rules) => rules.filter(({ compiled }) => compiled === undefined));
   const filledSets = new Map<string, number>();
-  for (const [tag, { set, elem }] of uncompiled.map(bodyOf).flatMap(statementsOf)) {
+  for (const [tag, { set, elem }] of uncompiled.flatMap(statementsOf)) {
     const timeout = tagOf(elem)[1].timeout ?? objects.get(formatNft(set))?.timeout;
     if (tag === 'set') filledSets.set(formatNft(set), numberIn(timeout) ?? 0);
   }
