@@ -104,9 +104,9 @@ export class NftBatch {
 
   commit(): string | undefined {
     const { sys } = this;
+    if (this.changed.size + this.flushedVersions.size === 0) return undefined;
     const { control, netns, filter } = sys.net;
-    if (control === undefined)
-      return this.changed.size + this.flushedVersions.size > 0 ? 'Operation not permitted' : undefined;
+    if (control === undefined) return 'Operation not permitted';
     for (const version of this.flushedVersions) {
       const names = TABLE_NAMES.filter((name) => filter!()?.tables.has(tableKey(version, name)));
       restoreTables(sys, version, names.map((name) => `*${name}\nCOMMIT\n`).join(''));
