@@ -29,6 +29,7 @@ export type {
   Statement,
   Subscription,
 } from './history.js';
+export { ReadDifferences, decodeHistory, encodeHistory, isHistoryText, withWholeReads } from './history-text.js';
 export { judgeClientHistory } from './judge.js';
 export { findNonLinearizable } from './linearizable.js';
 export { LOST_WRITE, findLostWrites } from './lost-writes.js';

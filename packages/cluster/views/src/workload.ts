@@ -8,7 +8,9 @@ import {
   DECLINED,
   type GroupRecord,
   type ShownOperation,
+  decodeHistory,
   groupRecordOf,
+  isHistoryText,
 } from '@netreel/checkers';
 import { type LoadRecord, describeFailures, summarise } from '@netreel/load';
 import { MICROSECOND, NEVER, formatTime } from '@netreel/sim';
@@ -16,8 +18,8 @@ import { generalReasonsOf } from './reasons.js';
 
 /** What `load --clients` printed; undefined for any other output. */
 export function readClientHistory(output: string): ClientHistory | undefined {
-  if (!output.startsWith('{"data":') || !output.endsWith('}\n')) return undefined;
-  const history = JSON.parse(output) as ClientHistory;
+  if (!isHistoryText(output)) return undefined;
+  const history = decodeHistory(output);
   const stored: unknown = history.unfinished;
   if (typeof stored !== 'string') return history;
   // Releases up to 0.7.0 wrote `KIND: DETAIL`.

@@ -1,5 +1,6 @@
 // load: requests at an even or random pace, whatever becomes of those before, or from a fixed number of clients.
 
+import { encodeHistory } from '@netreel/checkers';
 import type { Sys } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, type Operation, type RandomStream, SECOND, type SimTime, type TimeDistribution,
   drawNs, meanNsOf, pausedNs } from '@netreel/sim';
@@ -52,7 +53,7 @@ function* clients(sys: Sys, json: string): Operation<number> {
     sys.stderr('load: --clients takes the plan that a workload of a scenario makes\n');
     return 2;
   }
-  sys.stdout(`${JSON.stringify(yield* runClientProcesses(sys, plan))}\n`);
+  sys.stdout(encodeHistory(yield* runClientProcesses(sys, plan)));
   return 0;
 }
 

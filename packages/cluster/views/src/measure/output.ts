@@ -1,5 +1,6 @@
 // Measures of the numbers in a step's output or a container's log.
 
+import { withWholeReads } from '@netreel/checkers';
 import { extracted } from '@netreel/load';
 import { javascriptExpression, unlessGivenUp } from '@netreel/patterns';
 import { NEVER, SECOND } from '@netreel/sim';
@@ -96,8 +97,10 @@ function matchesOfSteps(
   if (ended.length < indexes.length) return { missing: `the step ${name} did not end` };
   // The output of a failed command can hold a figure of partial work, and lacks what a count looks for.
   if (ended.some(({ complaints }) => complaints.length > 0)) return { missing: `the step ${name} failed` };
-  const matches = ended.map(({ stdout, stderr, endedAt: at }) =>
-    [stdout, stderr].flatMap((text) => newFinder()(plainText(text))).map((text) => ({ at, text })),
+  const matches = ended.map(({ step, stdout, stderr, endedAt: at }) =>
+    [step.kind === 'command' && step.workload ? withWholeReads(stdout) : stdout, stderr]
+      .flatMap((text) => newFinder()(plainText(text)))
+      .map((text) => ({ at, text })),
   );
   if (!needsTimes || matches.every(({ length }) => length <= 1)) return matches.flat();
   return { missing: "the lines of a step have no times; run the command in a container, and measure that one's log" };

@@ -1,7 +1,7 @@
 // The clients of one workload, in the lab or in the test's own process. They stay to the end, and read on order.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type ClientHistory, type HistoryPart, joinHistoryParts } from '@netreel/checkers';
+import { type ClientHistory, type HistoryPart, encodeHistory, joinHistoryParts } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
 import { hostInputs } from '@netreel/host/records';
 import { type ClientRuntime, type ClientsPlan, type Reply, finalReadsNsOf, runClients } from '@netreel/load';
@@ -174,7 +174,7 @@ export class ClientsInTest extends Clients {
         followLeader: (_, leader) => (this.leader = leader),
         endCalibration: () => this.receive(''),
         keepInterim: (part) => {
-          this.receive(JSON.stringify(part));
+          this.receive(encodeHistory(part));
           lab.driver.recheck();
           if (this.hasSettled) onSettled();
         },

@@ -63,9 +63,12 @@ export function* runWork(
     return [];
   });
   if (ended !== undefined) return { kind: 'a client was ended', detail: ended };
-  if (recorder.isFull && !plan.group) {
+  if (recorder.reachedLimit !== undefined && !plan.group) {
     const stoppedAt = formatTime(recorder.operations.at(-1)!.end);
-    runtime.caveat('limit', `workload ${plan.name} stopped at ${stoppedAt}, when its history had 16 MB`);
+    runtime.caveat(
+      'limit',
+      `workload ${plan.name} stopped at ${stoppedAt}, when its history had ${recorder.reachedLimit}`,
+    );
   }
   return undefined;
 }

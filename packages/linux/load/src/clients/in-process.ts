@@ -10,7 +10,7 @@ import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
 import { byProtocol } from './by-protocol.js';
 import { runClients } from './clients.js';
-import type { ClientHistory } from '@netreel/checkers';
+import { type ClientHistory, encodeHistory } from '@netreel/checkers';
 import type { Exchanges } from './exchanges.js';
 import type { ClientsPlan } from './plan.js';
 import { Recorder } from './recorder.js';
@@ -79,7 +79,7 @@ function scenarioLinkOf(sys: Sys, { name, link = name }: ClientsPlan): ScenarioL
       arrival = new Awaited();
       return hasArrived && latest;
     },
-    keepInterim: (part) => workloads.keepInterim(link, `${JSON.stringify(part)}\n`),
+    keepInterim: (part) => workloads.keepInterim(link, encodeHistory(part)),
     endCalibration: () => workloads.keepInterim(link, ''),
     followLeader: (group, leader) => workloads.followLeader(group, leader),
   };

@@ -2,13 +2,14 @@
 
 import type { Operation } from '@netreel/sim';
 import { completionOf } from './answer.js';
-import type {
-  CalibrationResult,
-  ClientHistory,
-  ClientOperation,
-  HistoryPart,
-  Invocation,
-  Unfinished,
+import {
+  type CalibrationResult,
+  type ClientHistory,
+  type ClientOperation,
+  type HistoryPart,
+  type Invocation,
+  ReadDifferences,
+  type Unfinished,
 } from '@netreel/checkers';
 import type { LastReads } from './ending.js';
 import { Exchanges } from './exchanges.js';
@@ -17,6 +18,8 @@ import type { Call, ClientRuntime } from './runtime.js';
 
 /** One record of the run has to hold the history. */
 const HISTORY_LENGTH_MAX = 16 * 1_048_576;
+/** The checkers have every read whole in memory. */
+const WHOLE_LENGTH_MAX = 64 * 1_048_576;
 
 export class Recorder {
   readonly operations: ClientOperation[] = [];
@@ -25,7 +28,9 @@ export class Recorder {
   readonly keys: string[];
   hasSurged = false;
   private lastClient: number;
-  private length = 0;
+  private readonly differences = new ReadDifferences();
+  private storedLength = 0;
+  private wholeLength = 0;
   private invoked = 0;
   private handedOver = 0;
 
@@ -47,12 +52,18 @@ export class Recorder {
   }
 
   get isFull(): boolean {
-    return this.length > HISTORY_LENGTH_MAX;
+    return this.reachedLimit !== undefined;
+  }
+
+  /** The size at which the history became full, in words. */
+  get reachedLimit(): string | undefined {
+    if (this.storedLength > HISTORY_LENGTH_MAX) return '16 MB';
+    return this.wholeLength > WHOLE_LENGTH_MAX ? '64 MB with all values of its reads' : undefined;
   }
 
   /** A surge ends here, which leaves room for the workload's own operations. */
   get isHalfFull(): boolean {
-    return this.length > HISTORY_LENGTH_MAX / 2;
+    return this.wholeLength > HISTORY_LENGTH_MAX / 2;
   }
 
   /** Returns the operation once it has ended. The caller records it. */
@@ -77,7 +88,10 @@ export class Recorder {
 
   record(operation: ClientOperation): void {
     this.operations.push(operation);
-    this.length += JSON.stringify(operation).length;
+    const stored = this.differences.encode(operation);
+    const { length } = JSON.stringify(operation);
+    this.wholeLength += length;
+    this.storedLength += stored === operation ? length : JSON.stringify(stored).length;
   }
 
   /** What has been recorded since the last call, and the latest final reads. */
