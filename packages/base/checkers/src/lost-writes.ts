@@ -150,9 +150,11 @@ function strangeItems(operations: readonly ClientOperation[]): Anomaly | undefin
   }
   for (const read of operations.filter(isAnsweredRead)) {
     for (const [item, count] of countsOf(itemsOf(read.result))) {
-      const begun = (writes.get(item) ?? []).filter(({ start }) => start <= read.end);
-      const most = (initial.get(item) ?? 0) + begun.filter(({ outcome }) => outcome !== 'failed').length;
+      const ofItem = writes.get(item) ?? [];
+      let most = initial.get(item) ?? 0;
+      for (const { start, outcome } of ofItem) if (start <= read.end && outcome !== 'failed') most++;
       if (count <= most) continue;
+      const begun = ofItem.filter(({ start }) => start <= read.end);
       const has = `${nameOperation(read)} has ${describeValue(JSON.parse(item) as Json)}`;
       if (most > 0) return anomalyOf('duplicated write', `${has} ${count} times`, read, begun);
       return begun.length === 0

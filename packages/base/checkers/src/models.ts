@@ -37,6 +37,8 @@ export function specificationOf(type: KnownType, initial: Json): Specification {
 
 /** JSON with the members of objects in order, so that equal values have equal texts. */
 export function canonical(value: unknown): string {
+  // Long histories have millions of numbers, and V8 caches their texts only for String.
+  if (Number.isFinite(value)) return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
   if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
   const kind = Object.prototype.toString.call(value).slice(8, -1);
@@ -50,7 +52,8 @@ export function canonical(value: unknown): string {
 
 /** The items that a read of a set or a list returned, as canonical texts. */
 export function itemsOf(result: Json | undefined): string[] {
-  return (result === null || result === undefined ? [] : [result].flat()).map(canonical);
+  if (result === null || result === undefined) return [];
+  return Array.isArray(result) ? result.map(canonical) : [canonical(result)];
 }
 
 /** The state is the value's canonical text. A `cas` that is `ok` with the result false found another value. */

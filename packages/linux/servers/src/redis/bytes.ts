@@ -7,10 +7,11 @@ import { bytesOf, textOf } from '@netreel/process';
 const PORTION = 4096;
 
 export function packed(bytes: Uint8Array): string {
-  if (bytes.length <= PORTION) return String.fromCharCode(...bytes);
+  // A spread would go through the array's iterator, which is far slower.
+  if (bytes.length <= PORTION) return Reflect.apply(String.fromCharCode, undefined, bytes) as string;
   const parts: string[] = [];
   for (let at = 0; at < bytes.length; at += PORTION) {
-    parts.push(String.fromCharCode(...bytes.subarray(at, at + PORTION)));
+    parts.push(packed(bytes.subarray(at, at + PORTION)));
   }
   return parts.join('');
 }
