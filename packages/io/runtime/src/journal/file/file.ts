@@ -1,7 +1,7 @@
 // The journal in files: one portable `NAME.reel` per run, that can be copied and sent to somebody. One process writes a
 // run at a time; others may read it meanwhile.
 
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeWhole } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
@@ -15,6 +15,7 @@ import { ChainReader } from '../reading.js';
 import { ChainedWriter, type CommitStore } from '../writer.js';
 import { Compressor } from './compressor.js';
 import { encodeBundle, encodeCommits, encodeJson, encodePacked, ENTRY, fileHead } from './format.js';
+import { KnownReels } from './known-reels.js';
 import { Reel, readManifest } from './reel.js';
 import { findSummary, scanReel } from './scan.js';
 
@@ -61,13 +62,6 @@ export function reelFile(path: string, options: FileJournalOptions = {}): Journa
     options);
 }
 
-/** A file that was looked through: where its last whole entry ends, and what it holds. */
-interface Known {
-  readonly state: string;
-  readonly end: number;
-  readonly reel: Reel;
-}
-
 /** One command looks through a file several times. Every notice begins with the file's path. */
 function withoutRepeats(report: (notice: string) => void): (notice: string) => void {
   const lastByFile = new Map<string, string>();
@@ -81,14 +75,12 @@ function withoutRepeats(report: (notice: string) => void): (notice: string) => v
 
 class FileJournal implements Journal {
   private readonly open = new Map<string, Reel>();
-  /** What was found in files, with the size and time they had then. */
-  private readonly known = new Map<string, Known>();
+  private readonly known: KnownReels;
   private readonly durable: boolean;
   private readonly report: (notice: string) => void;
 
   private readonly packed: boolean;
   private readonly dense: boolean;
-  private readonly salvage: ((damage: string) => void) | undefined;
 
   readonly bundles: Bundles;
 
@@ -98,7 +90,7 @@ class FileJournal implements Journal {
     this.report = withoutRepeats(report);
     this.packed = packed;
     this.dense = options.dense ?? false;
-    this.salvage = salvage;
+    this.known = new KnownReels((path) => new Reel(path, false, this.report, salvage));
     this.bundles = shelf.bundles ?? this.bundlesInside();
   }
 
@@ -151,58 +143,14 @@ class FileJournal implements Journal {
   async *read(run: string, node: string, options: ReadOptions = {}): AsyncIterable<StoredCommit> {
     const { afterNumber = 0, upTo = Number.MAX_SAFE_INTEGER } = options;
     const path = this.existing(run);
-    const commits = this.salvage === undefined ? this.readFrom(path, node, afterNumber)
-      : this.readSaved(path, node, afterNumber);
-    for (const commit of commits) {
-      if (commit.from > upTo) return;
+    const history = this.known.look(path, (reel) => reel.history(node));
+    const start = history.chainAt(afterNumber);
+    if (start === undefined) return;
+    const reader = new ChainReader(`${path}: ${node}`, afterNumber, start);
+    for (const { number, from, chain, bytes } of history.commitsFrom(afterNumber + 1)) {
+      const commit = reader.check({ number, from, chain, bytes: Buffer.from(bytes) });
+      if (from > upTo) return;
       yield commit;
-    }
-  }
-
-  /** A file is read as it lies: an index of all commits of a long run would take a lot of memory. */
-  private *readFrom(path: string, node: string, afterNumber: number): Iterable<StoredCommit> {
-    const { end, reel } = this.lookInto(path);
-    const history = reel.history(node);
-    const chain = history.chainAt(afterNumber);
-    if (chain === undefined) return;
-    const reader = new ChainReader(`${path}: ${node}`, afterNumber, chain);
-    for (const { number, from, chain: link, bytes } of scanReel(path, history.placeBefore(afterNumber + 1), end,
-      (name) => name === node)) {
-      if (number > afterNumber) yield reader.check({ number, from, chain: link, bytes: Buffer.from(bytes) });
-    }
-  }
-
-  private *readSaved(path: string, node: string, afterNumber: number): Iterable<StoredCommit> {
-    const reel = new Reel(path, false, this.report, this.salvage);
-    try {
-      reel.refresh();
-      const history = reel.history(node);
-      const chain = history.chainAt(afterNumber);
-      if (chain === undefined) return;
-      const reader = new ChainReader(`${path}: ${node}`, afterNumber, chain);
-      for (const placed of reel.savedOf(node).slice(afterNumber)) {
-        const { number, from, chain: link } = placed;
-        yield reader.check({ number, from, chain: link, bytes: reel.bytesOf(placed) });
-      }
-    } finally {
-      reel.close();
-    }
-  }
-
-  /** Looks a file through, once as long as it does not change. A torn end is told of. */
-  private lookInto(path: string): Known {
-    const { size, mtimeMs } = statSync(path);
-    const state = `${size} ${mtimeMs}`;
-    const before = this.known.get(path);
-    if (before?.state === state) return before;
-    const reel = new Reel(path, false, this.report);
-    try {
-      reel.refresh();
-      const known = { state, end: size - reel.tornBytes, reel };
-      this.known.set(path, known);
-      return known;
-    } finally {
-      reel.close();
     }
   }
 
@@ -225,6 +173,7 @@ class FileJournal implements Journal {
   async remove(run: string): Promise<void> {
     this.open.get(run)?.close();
     this.open.delete(run);
+    this.known.forget(this.shelf.path(run));
     rmSync(this.shelf.path(run), { force: true });
     this.shelf.bundles?.prune(await this.runs());
   }
@@ -296,12 +245,6 @@ class FileJournal implements Journal {
       open.refresh();
       return at(open);
     }
-    const reel = new Reel(path, false, this.report, this.salvage);
-    try {
-      reel.refresh();
-      return at(reel);
-    } finally {
-      reel.close();
-    }
+    return this.known.look(path, at);
   }
 }

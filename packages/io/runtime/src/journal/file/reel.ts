@@ -11,14 +11,15 @@ import {
 } from './format.js';
 import { MarkedHistory } from './marked-history.js';
 
+/** Skipping so many bytes of other nodes' plain entries costs about as much as another read. */
+const GAP_BYTES = 1024;
+
 /** Where bytes are: in the file, or in what a packed entry of it holds. */
 interface PlacedBytes {
   readonly offset: number;
   readonly sizeBytes: number;
   readonly pack: Pack | undefined;
 }
-
-export interface PlacedLink extends StoredLink, PlacedBytes {}
 
 /** A packed entry's payload. */
 interface Pack {
@@ -34,11 +35,10 @@ export class Reel {
   tornBytes = 0;
   private readonly bundles = new Map<string, { readonly pieces: PlacedBytes[]; leftBytes: number }>();
   private readonly histories = new Map<string, MarkedHistory>();
-  private readonly file: number;
+  private descriptor: number | undefined;
   private readBytes = 0;
-
-  /** By node, what could be saved of a damaged file: it is not read as it lies. */
-  private readonly saved = new Map<string, PlacedLink[]>();
+  /** The last entry that was read. */
+  private lastEntry: { readonly offset: number; readonly head: Buffer } | undefined;
   private unpacked: { readonly pack: Pack; readonly bytes: Buffer } | undefined;
   /** What is being taken in after it was written here: nobody has to read it from the file. */
   private written: { readonly offset: number; readonly bytes: Buffer } | undefined;
@@ -49,7 +49,12 @@ export class Reel {
    */
   constructor(readonly path: string, private readonly writing: boolean,
     private readonly report: (notice: string) => void, private readonly salvage?: (damage: string) => void) {
-    this.file = openSync(path, writing ? 'r+' : 'r');
+    this.descriptor = openSync(path, writing ? 'r+' : 'r');
+  }
+
+  /** A reel that was closed can still be read, and has to be closed again then. */
+  private get file(): number {
+    return this.descriptor ??= openSync(this.path, 'r');
   }
 
   /** Where the last whole entry ends. */
@@ -71,9 +76,9 @@ export class Reel {
     return [...this.histories].filter(([, history]) => history.end() !== undefined).map(([name]) => name).sort();
   }
 
-  /** The commits of a node that could be saved. */
-  savedOf(node: string): readonly PlacedLink[] {
-    return this.saved.get(node) ?? [];
+  /** Whether the file, which has not shrunk, still has the last entry that was read. */
+  hasLastEntry(): boolean {
+    return this.lastEntry?.head.equals(this.read(this.lastEntry.offset, ENTRY_HEAD_BYTES)) ?? false;
   }
 
   /** Files that the run needs; undefined when they are not here, or not all of them. */
@@ -148,8 +153,7 @@ export class Reel {
     if (durable) this.sync();
   }
 
-  /** The bytes of a stored commit, or of a piece of files. */
-  bytesOf({ offset, sizeBytes, pack }: PlacedBytes): Buffer {
+  private bytesOf({ offset, sizeBytes, pack }: PlacedBytes): Buffer {
     if (pack === undefined) return this.read(offset, sizeBytes);
     if (this.unpacked?.pack.offset !== pack.offset) {
       const bytes = unpack(pack.kind, this.read(pack.offset, pack.sizeBytes));
@@ -179,8 +183,10 @@ export class Reel {
   }
 
   close(): void {
+    if (this.descriptor === undefined) return;
     if (this.writing) this.sync();
-    closeSync(this.file);
+    closeSync(this.descriptor);
+    this.descriptor = this.unpacked = undefined;
   }
 
   /** The file lost its tail under our hands: what it holds now is read from the start. */
@@ -189,7 +195,6 @@ export class Reel {
     this.summary = undefined;
     this.histories.clear();
     this.bundles.clear();
-    this.saved.clear();
   }
 
   private readFileHead(size: number): void {
@@ -207,7 +212,8 @@ export class Reel {
   /** Takes in the entry at `offset`; where the next one starts, or undefined when this one was never finished. */
   private readEntry(offset: number, size: number): number | undefined {
     if (offset + ENTRY_HEAD_BYTES > size) return undefined;
-    const head = decodeHead(this.read(offset, ENTRY_HEAD_BYTES));
+    const headBytes = this.read(offset, ENTRY_HEAD_BYTES);
+    const head = decodeHead(headBytes);
     if (head === undefined) {
       // A power cut may leave room that was set aside and never written: zeros to the end.
       if (this.read(offset, size - offset).every((byte) => byte === 0)) return undefined;
@@ -223,6 +229,7 @@ export class Reel {
     }
     if (holdsEntries(head.kind)) this.takePacked(payload, { ...head, offset: start });
     else this.take(head.kind, payload, start, undefined);
+    if (!this.writing) this.lastEntry = { offset, head: headBytes };
     return end;
   }
 
@@ -282,7 +289,7 @@ export class Reel {
   private takeCommit(payload: Buffer, offset: number, pack: Pack | undefined): void {
     const commit = decodeCommit(payload);
     if (commit === undefined) this.fault(offset, 'a commit');
-    const { node, number, from, chain, bytesAt } = commit;
+    const { node, number, from, chain } = commit;
     const history = this.history(node);
     const count = history.end()?.number ?? 0;
     if (number !== count + 1) {
@@ -290,11 +297,13 @@ export class Reel {
       if (this.salvage !== undefined) return;
       this.fault(offset, `commit ${count + 1} of ${node}, found ${number}`);
     }
-    history.add({ number, from, chain }, (pack?.offset ?? offset) - ENTRY_HEAD_BYTES);
-    if (this.salvage === undefined) return;
-    const saved = this.saved.get(node) ?? [];
-    saved.push({ number, from, chain, offset: offset + bytesAt, sizeBytes: payload.length - bytesAt, pack });
-    this.saved.set(node, saved);
+    const entry = pack ?? { offset, sizeBytes: payload.length };
+    const entryAt = entry.offset - ENTRY_HEAD_BYTES;
+    history.add({ number, from, chain }, entryAt);
+    if (this.writing) return;
+    // What lies between packed entries would have to be unpacked, and in a damaged file it may be the damage.
+    const gapBytes = pack === undefined && this.salvage === undefined ? GAP_BYTES : 0;
+    history.cover([entryAt, entry.offset + entry.sizeBytes], gapBytes);
   }
 
   private json(payload: Buffer, offset: number): Json {

@@ -21,39 +21,54 @@ const COMMIT_HEAD_BYTES_MAX = 49 + 255;
  * does the end of the file. `end` of a commit in a packed entry is where that one starts, but for its last:
  * whoever goes on from there meets the first ones again.
  */
-export function* scanReel(path: string, from: number, until: number,
+export function scanReel(path: string, from: number, until: number,
+  wanted: (node: string) => boolean): Generator<PlacedCommit> {
+  return scanStretches(path, [[from, until]], wanted);
+}
+
+/** A part of a file that begins with an entry. */
+export type Stretch = readonly [from: number, until: number];
+
+/** The same for several parts of the file. What lies between them is not read. */
+export function* scanStretches(path: string, stretches: Iterable<Stretch>,
   wanted: (node: string) => boolean): Generator<PlacedCommit> {
   const blocks = new Blocks(path);
   try {
-    let offset = Math.max(from, FILE_HEAD_BYTES);
-    while (offset < until) {
-      const at = offset;
-      const headBytes = blocks.at(at, ENTRY_HEAD_BYTES);
-      if (headBytes === undefined) return;
-      const head = decodeHead(headBytes);
-      if (head === undefined) {
-        if (headBytes.every((byte) => byte === 0)) return;
-        throw new JournalFault('damaged', `${path}: offset ${at}: expected an entry whose header matches its checksum`);
-      }
-      const start = at + ENTRY_HEAD_BYTES;
-      offset = start + head.sizeBytes;
-      if (holdsEntries(head.kind)) {
-        const payload = blocks.at(start, head.sizeBytes);
-        if (payload === undefined) return;
-        if (isBatch(head.kind) && !wanted(nodeOfBatch(payload))) continue;
-        yield* packedCommits(unpack(head.kind, checked(path, start, head, payload)), path, at, offset, wanted);
-      }
-      if (head.kind !== ENTRY.commit) continue;
-      const some = blocks.at(start, Math.min(head.sizeBytes, COMMIT_HEAD_BYTES_MAX));
-      const about = some === undefined ? undefined : decodeCommit(some);
-      if (about === undefined) return;
-      if (!wanted(about.node)) continue;
-      const payload = blocks.at(start, head.sizeBytes);
-      if (payload === undefined) return;
-      yield placed(about, checked(path, start, head, payload), offset);
-    }
+    for (const stretch of stretches) yield* scanStretch(blocks, path, stretch, wanted);
   } finally {
     blocks.close();
+  }
+}
+
+function* scanStretch(blocks: Blocks, path: string, [from, until]: Stretch,
+  wanted: (node: string) => boolean): Generator<PlacedCommit> {
+  blocks.readsAheadUntil = until;
+  let offset = Math.max(from, FILE_HEAD_BYTES);
+  while (offset < until) {
+    const at = offset;
+    const headBytes = blocks.at(at, ENTRY_HEAD_BYTES);
+    if (headBytes === undefined) return;
+    const head = decodeHead(headBytes);
+    if (head === undefined) {
+      if (headBytes.every((byte) => byte === 0)) return;
+      throw new JournalFault('damaged', `${path}: offset ${at}: expected an entry whose header matches its checksum`);
+    }
+    const start = at + ENTRY_HEAD_BYTES;
+    offset = start + head.sizeBytes;
+    if (holdsEntries(head.kind)) {
+      const payload = blocks.at(start, head.sizeBytes);
+      if (payload === undefined) return;
+      if (isBatch(head.kind) && !wanted(nodeOfBatch(payload))) continue;
+      yield* packedCommits(unpack(head.kind, checked(path, start, head, payload)), path, at, offset, wanted);
+    }
+    if (head.kind !== ENTRY.commit) continue;
+    const some = blocks.at(start, Math.min(head.sizeBytes, COMMIT_HEAD_BYTES_MAX));
+    const about = some === undefined ? undefined : decodeCommit(some);
+    if (about === undefined) return;
+    if (!wanted(about.node)) continue;
+    const payload = blocks.at(start, head.sizeBytes);
+    if (payload === undefined) return;
+    yield placed(about, checked(path, start, head, payload), offset);
   }
 }
 
@@ -137,6 +152,7 @@ function checked(path: string, start: number, head: EntryHead, payload: Buffer):
 
 /** A window onto the file that moves forward. */
 class Blocks {
+  readsAheadUntil = Infinity;
   private readonly file: number;
   private block = Buffer.alloc(0);
   private blockAt = 0;
@@ -157,7 +173,7 @@ class Blocks {
   }
 
   private load(offset: number, sizeBytes: number): void {
-    const bytes = Buffer.allocUnsafe(Math.max(BLOCK_BYTES, sizeBytes));
+    const bytes = Buffer.allocUnsafe(Math.max(Math.min(BLOCK_BYTES, this.readsAheadUntil - offset), sizeBytes));
     let done = 0;
     while (done < bytes.length) {
       const count = readSync(this.file, bytes, done, bytes.length - done, offset + done);
