@@ -6,6 +6,7 @@ import * as attempt from './attempt.js';
 import * as calendar from './calendar.js';
 import * as assertion from './assertion.js';
 import * as caveat from './caveat.js';
+import * as heap from './heap.js';
 import * as memo from './memo.js';
 import * as mesh from './mesh.js';
 import * as containment from './containment.js';
@@ -144,3 +145,4 @@ export type {
 export type { LaterCause, RecordedChange, Story, StoryEffect } from './story.js';
 export const { ATTEMPT_OUTCOMES } = attempt;
 export type { Attempt, Gap, Probed } from './attempt.js';
+export const { Heap } = heap;

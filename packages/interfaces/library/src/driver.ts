@@ -18,7 +18,7 @@ import type { PlannedLab } from './options.js';
 import { nearestPlaces } from './recording.js';
 import { Happenings } from './workloads/happenings.js';
 
-/** Windows between two appends to the journal. */
+/** Windows between two appends to the journal, in a small lab. */
 const WINDOWS_A_BATCH = 256;
 /** Batches until others in this process get a turn: a runner ends tests that take too long. */
 const BATCHES_A_TURN = 16;
@@ -208,11 +208,15 @@ export class Driver {
   }
 
   private async liveOn(): Promise<void> {
-    for (let batches = 1; this.operator.isAwaited && this.sockets === undefined; batches++) {
+    for (let batches = 1, flushed = 0; this.operator.isAwaited && this.sockets === undefined; batches++) {
       for (let window = 0; window < WINDOWS_A_BATCH && !this.operator.done() && !this.recorder.isFull; window++) {
         this.stage.step();
       }
-      await this.recorder.flush();
+      const isWorthIt = this.recorder.isWorthFlushing((batches - flushed) * WINDOWS_A_BATCH);
+      if (isWorthIt || this.recorder.isFull || this.operator.done()) {
+        await this.recorder.flush();
+        flushed = batches;
+      }
       // Whoever was told asks for the next thing before time goes on.
       if (this.operator.tell() || batches % BATCHES_A_TURN === 0) await turn();
     }

@@ -13,12 +13,17 @@ import { Writer } from './writer.js';
 export type Decoded<K extends string, V> =
   ({ readonly ok: true } & { readonly [P in K]: V }) | { readonly ok: false; readonly flaw: string };
 
+export interface DecodeOptions {
+  /** The body of an envelope without a payload gets only its `type`. No table depends on the rest. */
+  readonly skipsMessages?: boolean;
+}
+
 export interface Codec {
   /** With its payloads, unless `payloads` is false. The link is the same either way. */
   encodeCommit(commit: Commit, payloads?: boolean): Uint8Array;
   /** Where many are written at once. */
   commitPack(): CommitPack;
-  decodeCommit(bytes: Uint8Array): Decoded<'commit', Commit>;
+  decodeCommit(bytes: Uint8Array, options?: DecodeOptions): Decoded<'commit', Commit>;
   encodeEnvelopes(batch: EnvelopeBatch): Uint8Array;
   /** The same batch in messages of about `limitBytes` at most (one envelope always fits). */
   encodeEnvelopeParts(batch: EnvelopeBatch, limitBytes: number): Uint8Array[];
@@ -68,10 +73,14 @@ export class Bodies {
   }
 
   /** Reads the body whose tag was just read. */
-  read(reader: Reader, tag: number): AnyRecord {
+  read(reader: Reader, tag: number, skipsFields = false): AnyRecord {
     const record = this.byTag[tag];
     if (record === undefined) throw new Flaw(`unknown record number ${tag >>> 3}: written by a newer version?`);
     const end = readEnd(reader);
+    if (skipsFields) {
+      reader.pos = end;
+      return { type: record.type };
+    }
     const body = record.read(reader, end);
     if (reader.pos !== end) throw new Flaw(`${record.type} reads ${reader.pos - end} bytes past its end`);
     return body;
@@ -96,7 +105,8 @@ export function createCodec(tables: readonly RecordTable[]): Codec {
   return {
     encodeCommit: (commit, payloads = true) => written(() => writeCommit(writer, commit, bodies, payloads)),
     commitPack: () => new CommitPack(bodies),
-    decodeCommit: (bytes) => attempt('commit', bytes, (reader) => readCommit(reader, bodies)),
+    decodeCommit: (bytes, options) =>
+      attempt('commit', bytes, (reader) => readCommit(reader, bodies, options?.skipsMessages)),
     encodeEnvelopes: (batch) => written(() => writeEnvelopes(writer, batch, bodies, 0, batch.envelopes.length)),
     encodeEnvelopeParts: (batch, limitBytes) => encodeParts(batch, limitBytes, writer, bodies),
     decodeEnvelopes: (bytes) => attempt('batch', bytes, (reader) => readEnvelopes(reader, bodies)),

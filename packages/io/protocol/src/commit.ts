@@ -90,7 +90,7 @@ function writePayloads(writer: Writer, payloads: readonly FrameBytes[]): number 
 }
 
 /** Reads a commit; throws Flaw. */
-export function readCommit(reader: Reader, bodies: Bodies): Commit {
+export function readCommit(reader: Reader, bodies: Bodies, skipsMessages = false): Commit {
   let node = '';
   let number = 0;
   let from = 0;
@@ -105,7 +105,9 @@ export function readCommit(reader: Reader, bodies: Bodies): Commit {
       case COMMIT.from: from = readInteger(reader); break;
       case COMMIT.until: until = readInteger(reader); break;
       case COMMIT.firstSequence: firstSequence = readInteger(reader); break;
-      case COMMIT.record: records.push(readRecord(reader, firstSequence + records.length, from, bodies)); break;
+      case COMMIT.record:
+        records.push(readRecord(reader, firstSequence + records.length, from, bodies, skipsMessages));
+        break;
       case COMMIT.payloads: readPayloads(reader, records, bodies); break;
       default: throw new Flaw(`a commit has no field ${tag >>> 3}: written by a newer version?`);
     }
@@ -131,7 +133,8 @@ function readPayloads(reader: Reader, records: HistoryRecord[], bodies: Bodies):
   if (reader.pos !== reader.len) throw new Flaw(`${reader.len - reader.pos} bytes after the last payload`);
 }
 
-function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodies): HistoryRecord {
+function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodies,
+  skipsMessages: boolean): HistoryRecord {
   const end = readEnd(reader);
   let at = from;
   let causeNode = 0;
@@ -153,7 +156,7 @@ function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodi
       case RECORD.arrivesAfterAt: arrivesAfterAt = readInteger(reader); break;
       case RECORD.payloadSize: sizeBytes = readInteger(reader); break;
       case RECORD.payloadDigest: digest = reader.fixed32(); break;
-      default: body = bodies.read(reader, tag);
+      default: body = bodies.read(reader, tag, skipsMessages && kind === KIND.envelope && sizeBytes === 0);
     }
   }
   if (reader.pos !== end) throw new Flaw(`record ${sequence} reads past its end`);

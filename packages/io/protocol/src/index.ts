@@ -1,4 +1,4 @@
-export type { Codec } from './codec.js';
+export type { Codec, DecodeOptions } from './codec.js';
 export type { CommitPack, PackedCommits } from './commit-pack.js';
 export type { EnvelopeBatch } from './envelopes.js';
 export { rooms, historyCodec } from './rooms.js';

@@ -2,6 +2,8 @@ export { JournalFault, checkName } from './journal/journal.js';
 export type { AppendResult, CommitBytes, Journal, NodeWriter, PlacedCommit, LiveSettings, RunFork, RunManifest,
   StoredCommit } from './journal/journal.js';
 export { ChainReader } from './journal/reading.js';
+export { CommitMerge } from './journal/merge.js';
+export { APPEND_BYTES, roundBytes } from './journal/round.js';
 export { Waymarks, startingMark } from './journal/seek/waymarks.js';
 export type { NodeMark, Waymark } from './journal/seek/waymarks.js';
 export { memoryJournal } from './journal/memory.js';
@@ -30,7 +32,7 @@ export { threadedJournal } from './journal/thread/threaded.js';
 export type { JournalPlace } from './journal/place.js';
 export { DraftReel } from './journal/file/draft.js';
 export { fileJournal, reelFile } from './journal/file/file.js';
-export { recordedWindows } from './journal/windows.js';
+export { decodeStored, recordedWindows } from './journal/windows.js';
 export type { RecordedCommit, RecordedWindow } from './journal/windows.js';
 export { consistentCut, cutAt } from './journal/cut.js';
 export { copyCommits, copyRun, discardIfDiskFull } from './journal/copy.js';

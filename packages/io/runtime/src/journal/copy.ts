@@ -4,11 +4,13 @@ import { isDiskFull } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 import { copyBundles } from './bundles/bundles.js';
 import { consistentCut } from './cut.js';
-import type { CommitBytes, Journal, NodeWriter, RunManifest, StoredCommit } from './journal.js';
+import type { CommitBytes, Journal, NodeWriter, RunManifest } from './journal.js';
 import { JournalFault } from './journal.js';
+import { CommitMerge } from './merge.js';
+import { roundBytes } from './round.js';
 
-/** So many commits of one node wait before they are appended. */
-const TOGETHER = 500;
+/** A round of small commits is stored once it has so many for each of its nodes. */
+const COMMITS_AN_APPEND = 500;
 
 /** What differs in a copy. */
 export interface CopyChanges {
@@ -54,63 +56,35 @@ export async function discardIfDiskFull(journal: Partial<Pick<Journal, 'remove'>
 /** Into a run that exists. Commits that it has already must be equal. */
 export async function copyCommits(source: Journal, target: Journal, run: string, as = run,
   change?: CopyChanges['commit']): Promise<void> {
-  const nodes: NodeCopy[] = [];
   const upTo = await consistentCut(source, run, await source.nodes(run));
   // A node may have stored its first commit in between.
-  for (const node of await source.nodes(run)) {
-    const copy = new NodeCopy(`${run}/${node}`, await target.writer(as, node),
-      source.read(run, node, { upTo })[Symbol.asyncIterator](), change);
-    await copy.read();
-    nodes.push(copy);
-  }
+  const nodes = await source.nodes(run);
+  const writers: NodeWriter[] = [];
+  for (const node of nodes) writers.push(await target.writer(as, node));
   // One after the other would do as well; but whoever reads the copy as it lies wants to come past every moment once.
-  for (;;) {
-    let next: NodeCopy | undefined;
-    for (const node of nodes) {
-      if (node.next !== undefined && (next?.next === undefined || node.next.from < next.next.from)) next = node;
+  const merge = await CommitMerge.open(nodes.map((node) => source.read(run, node, { upTo })));
+  while (merge.next !== undefined) {
+    for (const [place, commits] of await nextRound(merge, change)) {
+      const { kind } = await writers[place]!.append(commits);
+      if (kind === 'appended' || kind === 'identical') continue;
+      throw new JournalFault('damaged',
+        `copying ${run}/${nodes[place]!} stopped before commit ${commits[0]!.number}: ${kind}`);
     }
-    if (next === undefined) break;
-    await next.take();
-    if (next.isFull) for (const node of nodes) await node.store();
   }
-  for (const node of nodes) await node.close();
+  for (const writer of writers) await writer.close();
 }
 
-class NodeCopy {
-  next: StoredCommit | undefined;
-  private waiting: CommitBytes[] = [];
-
-  constructor(private readonly name: string, private readonly writer: NodeWriter,
-    private readonly commits: AsyncIterator<StoredCommit>, private readonly change?: CopyChanges['commit']) {}
-
-  get isFull(): boolean {
-    return this.waiting.length >= TOGETHER;
+async function nextRound(merge: CommitMerge,
+  change?: CopyChanges['commit']): Promise<[place: number, commits: CommitBytes[]][]> {
+  const round = new Map<number, CommitBytes[]>();
+  for (let count = 1, sizeBytes = 0; merge.next !== undefined; count++) {
+    const { next: { number, from, bytes: stored }, place } = merge;
+    const bytes = change?.(stored) ?? stored;
+    if (!round.has(place)) round.set(place, []);
+    round.get(place)!.push({ number, from, bytes });
+    sizeBytes += bytes.length;
+    await merge.advance();
+    if (sizeBytes >= roundBytes(round.size) || count >= COMMITS_AN_APPEND * round.size) break;
   }
-
-  async read(): Promise<void> {
-    const { value, done } = await this.commits.next() as IteratorResult<StoredCommit, undefined>;
-    this.next = done === true ? undefined : value;
-  }
-
-  async take(): Promise<void> {
-    const next = this.next!;
-    this.waiting.push(this.change === undefined ? next
-      : { number: next.number, from: next.from, bytes: this.change(next.bytes) });
-    await this.read();
-  }
-
-  async store(): Promise<void> {
-    if (this.waiting.length === 0) return;
-    const result = await this.writer.append(this.waiting);
-    if (result.kind !== 'appended' && result.kind !== 'identical') {
-      throw new JournalFault('damaged',
-        `copying ${this.name} stopped before commit ${this.waiting[0]!.number}: ${result.kind}`);
-    }
-    this.waiting = [];
-  }
-
-  async close(): Promise<void> {
-    await this.store();
-    await this.writer.close();
-  }
+  return [...round].sort(([one], [other]) => one - other);
 }

@@ -1,9 +1,10 @@
 // A recorded run, one window after the other: what its nodes did in the same stretch of virtual time, read as it is
 // wanted and never all at once.
 
-import { historyCodec } from '@netreel/protocol';
+import { type DecodeOptions, historyCodec } from '@netreel/protocol';
 import type { Commit, LabSpec, SimTime } from '@netreel/sim';
 import { type Journal, JournalFault, type StoredCommit } from './journal.js';
+import { CommitMerge } from './merge.js';
 
 /** What one node did in a window. */
 export interface RecordedCommit {
@@ -18,40 +19,25 @@ export type RecordedWindow = readonly RecordedCommit[];
 /** All windows that begin at `upTo` at the latest; every link of every chain is checked on the way. */
 export async function* recordedWindows(journal: Journal, run: string, { nodes }: LabSpec,
   upTo?: SimTime): AsyncGenerator<RecordedWindow> {
-  const cursors = nodes.map(({ name }, node) =>
-    new Cursor(run, name, node, journal.read(run, name, upTo === undefined ? {} : { upTo })));
-  await Promise.all(cursors.map((cursor) => cursor.advance()));
-  for (;;) {
-    let from = Infinity;
-    for (const { next } of cursors) if (next !== undefined && next.commit.from < from) from = next.commit.from;
-    if (from === Infinity) return;
-    const window: RecordedCommit[] = [];
-    for (const cursor of cursors) {
-      if (cursor.next?.commit.from !== from) continue;
-      window.push(cursor.next);
-      await cursor.advance();
+  const options = upTo === undefined ? {} : { upTo };
+  const merge = await CommitMerge.open(nodes.map(({ name }) => journal.read(run, name, options)));
+  while (merge.next !== undefined) {
+    const { from } = merge.next;
+    // Commits of one node that start at the same moment belong to consecutive windows.
+    const windows: RecordedCommit[][] = [];
+    for (let nth = 0, previous = -1; merge.next?.from === from; await merge.advance()) {
+      const { next: stored, place: node } = merge;
+      nth = node === previous ? nth + 1 : 0;
+      previous = node;
+      (windows[nth] ??= []).push({ node, stored, commit: decodeStored(run, nodes[node]!.name, stored) });
     }
-    yield window;
+    for (const window of windows) yield window;
   }
 }
 
-class Cursor {
-  next: RecordedCommit | undefined;
-  private readonly rest: AsyncIterator<StoredCommit>;
-
-  constructor(private readonly run: string, private readonly name: string, private readonly node: number,
-    commits: AsyncIterable<StoredCommit>) {
-    this.rest = commits[Symbol.asyncIterator]();
-  }
-
-  async advance(): Promise<void> {
-    const { value: stored, done } = await this.rest.next() as IteratorResult<StoredCommit, undefined>;
-    this.next = done === true ? undefined : { node: this.node, stored, commit: this.decoded(stored) };
-  }
-
-  private decoded(stored: StoredCommit): Commit {
-    const decoded = historyCodec.decodeCommit(stored.bytes);
-    if (decoded.ok) return decoded.commit;
-    throw new JournalFault('damaged', `run ${this.run}, ${this.name}, commit ${stored.number}: ${decoded.flaw}`);
-  }
+/** The commit in stored bytes; a fault that names it when they hold none. */
+export function decodeStored(run: string, node: string, stored: StoredCommit, options?: DecodeOptions): Commit {
+  const decoded = historyCodec.decodeCommit(stored.bytes, options);
+  if (decoded.ok) return decoded.commit;
+  throw new JournalFault('damaged', `run ${run}, ${node}, commit ${stored.number}: ${decoded.flaw}`);
 }

@@ -3,7 +3,7 @@ import { DeferredStore } from './deferred-store.js';
 
 it('stores a window with an input or an output at once, and others when asked or when they are large', async () => {
   const flush = jest.fn(async () => undefined);
-  const recorder = { flush, pendingBytes: 100 };
+  const recorder = { flush, pendingBytes: 100, pendingNodes: 1 };
   const store = new DeferredStore(recorder);
   const appendsOf = async (act: () => Promise<void>) => {
     flush.mockClear();
@@ -20,7 +20,11 @@ it('stores a window with an input or an output at once, and others when asked or
 });
 
 it('reports a failed append with the next window', async () => {
-  const store = new DeferredStore({ pendingBytes: 0, flush: () => Promise.reject(new Error('the disk is full')) });
+  const store = new DeferredStore({
+    pendingBytes: 0,
+    pendingNodes: 0,
+    flush: () => Promise.reject(new Error('the disk is full')),
+  });
   await store.store().catch(() => undefined);
   await expect(store.windowEnded(5 * SECOND, false)).rejects.toThrow('the disk is full');
 });

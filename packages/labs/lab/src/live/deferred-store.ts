@@ -2,11 +2,13 @@
 // out is stored at once. Other windows, such as those of health checks, follow from what is stored already: they wait,
 // so that many are compressed together.
 
+import { roundBytes } from '@netreel/runtime';
 import { SECOND, type SimTime } from '@netreel/sim';
 import type { Recorder } from '../record/record.js';
 
 const DEFERRED_MS_MAX = 300_000;
-const DEFERRED_BYTES_MAX = 512 * 1024;
+/** The lab stands still while it compresses, so its rounds are smaller than those of a run. */
+const ROUND_SHARE = 1 / 4;
 /** An input acts in the first window that follows its moment. Its consequences are stored at once for so long. */
 const AFTER_INPUT_NS = SECOND;
 
@@ -16,7 +18,7 @@ export class DeferredStore {
   /** The last append. Once one has failed, all later ones fail with it. */
   private appended = Promise.resolve();
 
-  constructor(private readonly recorder: Pick<Recorder, 'flush' | 'pendingBytes'>) {}
+  constructor(private readonly recorder: Pick<Recorder, 'flush' | 'pendingBytes' | 'pendingNodes'>) {}
 
   inputAdmitted(at: SimTime): void {
     this.eagerUntil = at + AFTER_INPUT_NS;
@@ -24,7 +26,8 @@ export class DeferredStore {
 
   /** `hasOutput`: the window has answers, or anything else for the outside. */
   async windowEnded(from: SimTime, hasOutput: boolean): Promise<void> {
-    if (hasOutput || from <= this.eagerUntil || this.recorder.pendingBytes >= DEFERRED_BYTES_MAX) return this.store();
+    const isFull = this.recorder.pendingBytes >= ROUND_SHARE * roundBytes(this.recorder.pendingNodes);
+    if (hasOutput || from <= this.eagerUntil || isFull) return this.store();
     // The next window reports a failure of this append.
     this.timer ??= setTimeout(() => {
       this.store().catch(() => undefined);

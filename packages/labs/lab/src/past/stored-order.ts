@@ -1,10 +1,12 @@
 // All commits of a run in an order in which a walk through them may stop anywhere: as they lie in a journal of one
 // sequence, else by the time at which their windows start.
 
-import { genesisHash, historyCodec } from '@netreel/protocol';
-import { ChainReader, type Journal, JournalFault, type PlacedCommit, type StoredCommit,
+import { genesisHash } from '@netreel/protocol';
+import { ChainReader, CommitMerge, type Journal, type PlacedCommit, type StoredCommit,
   consistentCut } from '@netreel/runtime';
-import { type Commit, type LabSpec, NEVER } from '@netreel/sim';
+import { type LabSpec, NEVER } from '@netreel/sim';
+
+export { decodeStored } from '@netreel/runtime';
 
 /** Where a walk starts: a place in the sequence, and how many commits of each node were seen. */
 export interface WalkStart {
@@ -20,23 +22,11 @@ export async function* commitsFrom(journal: Journal, run: string, names: readonl
     yield* journal.scan(run, start.offset, untilOffset, (node) => chosen.has(node));
     return;
   }
-  const cursors: { readonly node: string; readonly rest: AsyncIterator<StoredCommit>; next: StoredCommit }[] = [];
   const upTo = await consistentCut(journal, run, wanted.map((node) => names[node]!));
-  for (const node of wanted) {
-    const rest = journal.read(run, names[node]!, { afterNumber: start.numbers[node]!, upTo })[Symbol.asyncIterator]();
-    const first = await rest.next();
-    if (first.done !== true) cursors.push({ node: names[node]!, rest, next: first.value });
-  }
-  while (cursors.length > 0) {
-    let place = 0;
-    for (let each = 1; each < cursors.length; each++) {
-      if (cursors[each]!.next.from < cursors[place]!.next.from) place = each;
-    }
-    const cursor = cursors[place]!;
-    yield { ...cursor.next, node: cursor.node, end: 0 };
-    const after = await cursor.rest.next();
-    if (after.done === true) cursors.splice(place, 1);
-    else cursor.next = after.value;
+  const merge = await CommitMerge.open(wanted.map((node) =>
+    journal.read(run, names[node]!, { afterNumber: start.numbers[node]!, upTo })));
+  for (; merge.next !== undefined; await merge.advance()) {
+    yield { ...merge.next, node: names[wanted[merge.place]!]!, end: 0 };
   }
 }
 
@@ -62,11 +52,4 @@ export async function* checkedCommits(journal: Journal, run: string,
     const { node, chain } = readers.get(stored.node)!;
     yield [node, chain.check({ ...stored, bytes: Buffer.from(stored.bytes) })];
   }
-}
-
-/** The commit in stored bytes; a fault that names it when they hold none. */
-export function decodeStored(run: string, node: string, stored: StoredCommit): Commit {
-  const decoded = historyCodec.decodeCommit(stored.bytes);
-  if (decoded.ok) return decoded.commit;
-  throw new JournalFault('damaged', `run ${run}, ${node}, commit ${stored.number}: ${decoded.flaw}`);
 }

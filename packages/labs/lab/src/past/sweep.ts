@@ -56,7 +56,9 @@ function* byStart(scan: () => Iterable<PlacedCommit>): Generator<PlacedCommit> {
     waiting.push({ ...stored, bytes: Buffer.from(stored.bytes) });
     // A live run may have grown since the first scan.
     if (++count >= total) break;
-    if (count % CHUNK_COMMITS === 0) yield* takeWhile(sorted(), ({ from }) => from <= floors[count / CHUNK_COMMITS]!);
+    if (count % CHUNK_COMMITS !== 0) continue;
+    const chunk = count / CHUNK_COMMITS;
+    if (floors[chunk]! > floors[chunk - 1]!) yield* takeWhile(sorted(), ({ from }) => from <= floors[chunk]!);
   }
   yield* sorted();
 }

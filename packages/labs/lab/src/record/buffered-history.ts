@@ -1,6 +1,7 @@
 // A history that is kept in memory, so that each copy of the process can continue it as a run of its own.
 
 import { type CommitPack, type PackedCommits, historyCodec } from '@netreel/protocol';
+import { roundBytes } from '@netreel/runtime';
 import type { Commit, LabSpec } from '@netreel/sim';
 import { payloadBudget } from './payload-budget.js';
 
@@ -9,14 +10,14 @@ export interface HistoryBatch {
   readonly commits: PackedCommits;
 }
 
-const BATCH_BYTES = 1024 * 1024;
-const BYTES_MAX = 1024 * BATCH_BYTES;
+const BYTES_MAX = 1024 ** 3;
 
 export class BufferedHistory {
   payloadBytesLeft: number;
   private readonly packs: readonly CommitPack[];
   private readonly batches: HistoryBatch[] = [];
   private pendingBytes = 0;
+  private pendingNodes = 0;
   private batchedBytes = 0;
 
   constructor(lab: LabSpec) {
@@ -32,9 +33,10 @@ export class BufferedHistory {
   readonly sink = (commit: Commit, node: number): void => {
     const pack = this.packs[node]!;
     const before = pack.sizeBytes;
+    if (pack.isEmpty) this.pendingNodes++;
     this.payloadBytesLeft -= pack.add(commit, this.payloadBytesLeft > 0);
     this.pendingBytes += pack.sizeBytes - before;
-    if (this.pendingBytes >= BATCH_BYTES) this.closeBatches();
+    if (this.pendingBytes >= roundBytes(this.pendingNodes)) this.closeBatches();
   };
 
   /** Removes and returns all commits. */
@@ -53,6 +55,6 @@ export class BufferedHistory {
       pack.reuse(packed);
     }
     this.batchedBytes += this.pendingBytes;
-    this.pendingBytes = 0;
+    this.pendingBytes = this.pendingNodes = 0;
   }
 }

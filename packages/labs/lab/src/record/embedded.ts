@@ -76,17 +76,19 @@ export async function recordToEnd(world: World, operator: Operator, recorder: Re
   const runsAhead = beforeWindow === undefined ? hasRoom : undefined;
   let before = Promise.resolve();
   let stored = Promise.resolve();
-  for (let batch = 0; ending === undefined; batch++) {
+  for (let batch = 0, flushed = -1; ending === undefined; batch++) {
     for (windowsLeft = WINDOWS_A_BATCH; ending === undefined && hasRoom();) {
       beforeWindow?.();
       ending = operators.done() ? 'done' : world.step(operators, clients?.limitAt, runsAhead);
     }
-    const isDue = batch < LONG_RUN.batches || batch % LONG_RUN.batchesAnAppend === 0;
+    const isDue = (batch < LONG_RUN.batches || batch - flushed >= LONG_RUN.batchesAnAppend)
+      && recorder.isWorthFlushing((batch - flushed) * WINDOWS_A_BATCH);
     if (isDue || ending !== undefined || recorder.isFull || clients !== undefined) {
       // One batch is stored and another one under way while the next is simulated.
       await before;
       before = stored;
       stored = recorder.flush();
+      flushed = batch;
       // What goes wrong is told where it is waited for.
       stored.catch(() => undefined);
     }

@@ -3,7 +3,7 @@
 
 import { type CommitPack, type PackedCommits, genesisHash, chainHash, historyCodec,
   historyHash } from '@netreel/protocol';
-import type { Journal, NodeWriter } from '@netreel/runtime';
+import { APPEND_BYTES, type Journal, type NodeWriter, roundBytes } from '@netreel/runtime';
 import type { Commit, LabSpec } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { CaveatCollector } from '@netreel/views';
@@ -15,17 +15,21 @@ interface NodeHistory {
   readonly writer: NodeWriter | undefined;
   chain: string;
   /** What has come together since the last flush. */
-  readonly pack: CommitPack;
+  pack: CommitPack;
 }
 
 const isAssertion = ({ body }: Commit['records'][number]): boolean => body.type === 'AssertionReported';
 
-/** A run that writes large files is flushed early, so that its commits do not pile up in memory. */
-const PENDING_BYTES_MAX = 2 * 1024 * 1024;
+/** A flush that is not forced waits until each of its appends stands for so many windows. */
+const WINDOWS_AN_APPEND = 32;
+/** A buffer that a burst has left so many times larger than an append is given up. */
+const OVERSIZE = 8;
 
 export class Recorder {
   /** Of the commits since the last flush. */
   pendingBytes = 0;
+  /** How many nodes have such commits. */
+  pendingNodes = 0;
   /** Whether a program has reported an assertion. */
   hasAssertions = false;
   /** The number of records that `sink` has got, apart from frames. */
@@ -43,7 +47,12 @@ export class Recorder {
   }
 
   get isFull(): boolean {
-    return this.pendingBytes >= PENDING_BYTES_MAX;
+    return this.pendingBytes >= roundBytes(this.pendingNodes);
+  }
+
+  /** `windows`: how many have passed since the last flush. */
+  isWorthFlushing(windows: number): boolean {
+    return windows >= WINDOWS_AN_APPEND * this.pendingNodes;
   }
 
   /** A commit of a node, by its index. */
@@ -58,6 +67,7 @@ export class Recorder {
     }
     // A writer links what it is given itself.
     const before = history.pack.sizeBytes;
+    if (history.pack.isEmpty) this.pendingNodes++;
     this.payloadBytesLeft -= history.pack.add(commit, this.payloadBytesLeft > 0);
     this.pendingBytes += history.pack.sizeBytes - before;
   };
@@ -72,7 +82,7 @@ export class Recorder {
 
   /** Appends what has come together since the last call. */
   async flush(): Promise<void> {
-    this.pendingBytes = 0;
+    this.pendingBytes = this.pendingNodes = 0;
     // All at once: a store that is far away is waited for once, not once for each node.
     await Promise.all(this.nodes.map((history) => store(history)));
   }
@@ -90,7 +100,9 @@ export class Recorder {
 async function store(history: NodeHistory): Promise<void> {
   const { writer, pack } = history;
   if (writer === undefined || pack.isEmpty) return;
+  const neededBytes = Math.max(APPEND_BYTES, pack.sizeBytes);
   const packed = pack.take();
+  if (packed.buffer.byteLength > OVERSIZE * neededBytes) history.pack = historyCodec.commitPack();
   await appendTo(history, packed);
   pack.reuse(packed);
 }
