@@ -53,10 +53,12 @@ export interface FoldedHost {
 export class LabFold {
   readonly nodes: readonly NodeTables[];
   private readonly allHosts: readonly FoldedHost[];
+  private readonly overlay: NodeTables | undefined;
 
   /** Goes on from `nodes`; from the beginning if they are not given. */
   constructor(readonly lab: LabSpec, nodes?: readonly NodeTables[]) {
     this.nodes = nodes ?? lab.nodes.map(({ kind }) => emptyNodeTables(kind));
+    this.overlay = this.nodes.find(({ kind }) => kind === 'overlay');
     this.allHosts = this.nodes.flatMap((each, node) =>
       (each.kind === 'host' ? [{ node, name: lab.nodes[node]!.name, tables: each.tables }] : []));
   }
@@ -83,8 +85,7 @@ export class LabFold {
 
   /** The tables of the overlay service; undefined where a lab has none. */
   service(): OverlayTables | undefined {
-    const node = this.nodes.find(({ kind }) => kind === 'overlay');
-    return node?.kind === 'overlay' ? node.tables : undefined;
+    return this.overlay?.kind === 'overlay' ? this.overlay.tables : undefined;
   }
 
   /** Indexes and tables of all hosts, in the order of the nodes. */

@@ -91,6 +91,11 @@ export class Names {
 
   /** What the first manager that knows it says. */
   private found<T>(look: (store: StoreTables) => T | undefined): T | undefined {
+    // One of these nearly always does, which saves a look at every host.
+    for (const store of [this.host?.swarm.store, this.fold.service()?.store]) {
+      const found = store && look(store);
+      if (found !== undefined) return found;
+    }
     for (const store of this.fold.stores(this.node)) {
       const found = look(store);
       if (found !== undefined) return found;

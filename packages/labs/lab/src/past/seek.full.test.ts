@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Journal, Waymarks, fileJournal, memoryJournal } from '@netreel/runtime';
@@ -161,10 +161,10 @@ steps:
     };
     // The second walk goes on from marks of the first.
     for (const at of [400e9, NEVER, 800e9]) await expectSameAt(at);
-    const parts = readdirSync(marks).filter((file) => file.endsWith('.log')).map((file) => join(marks, file));
-    const bytes = parts.reduce((sum, file) => sum + statSync(file).size, 0);
+    const parts = readdirSync(marks).filter((file) => file.endsWith('.log'));
+    const bytes = parts.reduce((sum, file) => sum + JSON.stringify(seeker.marks.read(file)).length, 0);
     expect(bytes).toBeGreaterThan(lines * lineBytes * 0.8);
     expect(bytes).toBeLessThan(lines * lineBytes * 1.5);
-    for (const file of parts) rmSync(file);
+    for (const file of parts) rmSync(join(marks, file));
     await expectSameAt(800e9);
   });

@@ -6,12 +6,10 @@ import { type Journal, JournalFault, type NodeMark, type StoredCommit, type Waym
 import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import { commitsFrom, decodeStored } from './stored-order.js';
-import { type MarkedRun, type Snapshot, Walk } from './walk.js';
+import { type MarkedRun, type Snapshot, Walk, markBytesOf } from './walk.js';
 
 /** So many records are folded in well under a tenth of a second. */
 export const RECORDS_BETWEEN_MARKS = 100_000;
-/** A mark stores tables for each node, so large labs get fewer marks. */
-const RECORDS_A_NODE = 250;
 /** The search for a record decodes only one in so many of the commits that it passes. */
 const COMMITS_A_BATCH = 32;
 
@@ -50,7 +48,7 @@ export class Seeker implements MarkedRun {
   private readonly passed: readonly Map<number, CommitPlace>[];
 
   constructor(readonly journal: Journal, readonly run: string, readonly lab: LabSpec, readonly marks: Waymarks,
-    readonly spacing = Math.max(RECORDS_BETWEEN_MARKS, RECORDS_A_NODE * lab.nodes.length)) {
+    readonly spacing = RECORDS_BETWEEN_MARKS) {
     this.names = lab.nodes.map((node) => node.name);
     this.passed = this.names.map(() => new Map<number, CommitPlace>());
     this.beginning = startingMark(this.names);
@@ -123,25 +121,31 @@ export class Seeker implements MarkedRun {
     return (await this.walkTo(at, wanted, Number.MAX_SAFE_INTEGER))!;
   }
 
-  /** Folds from the last mark before `at`; undefined when that takes more than `limit` records. */
+  /** Folds from the last mark before `at`; undefined once a mark of all nodes is due at a spacing of `limit`. */
   private async walkTo(at: SimTime, wanted: readonly number[], limit: number,
     { snapshot, lastNumbers }: SeekHints = {}): Promise<Moment | undefined> {
     const marks = [this.beginning, ...this.marks.list()];
     // From this mark to the last one, every commit starts after `at`.
     const end = marks.filter(({ earliest }) => earliest <= at).pop() ?? this.beginning;
+    // Up to this mark no new ones are needed, unless one has lost its tables.
+    let covered = marks.at(-1)!;
     for (let place = marks.length - 1; place >= 0; place--) {
       const mark = marks[place]!;
       if (wanted.some((node) => mark.nodes[node]!.at > at)) continue;
       const isNearer = snapshot !== undefined && snapshot.at <= at
         && snapshot.ends.every(({ number }, node) => number >= mark.nodes[node]!.number);
       const walk = isNearer ? Walk.resume(this, mark, snapshot, wanted) : Walk.from(this, mark, wanted);
-      if (walk === undefined) continue;
+      if (walk === undefined) {
+        covered = this.beginning;
+        continue;
+      }
       const open = new Set(wanted.filter((node) => walk.ends[node]!.number < (lastNumbers?.[node] ?? Infinity)));
+      const markBytes = mark.nodes.reduce((sum, node) => sum + markBytesOf(node), 0);
       for await (const stored of walk.commits([end, marks.at(-1)!])) {
-        if (walk.records > limit) return undefined;
+        const node = walk.nodeOf(stored);
+        if (stored.number > covered.nodes[node]!.number && walk.isMarkDue(limit, markBytes)) return undefined;
         if (stored.from <= at) walk.take(stored, at);
         // Windows of one node start in order: nothing of this one is wanted any more.
-        const node = walk.nodeOf(stored);
         if (stored.from > at || stored.number === lastNumbers?.[node]) open.delete(node);
         if (open.size === 0) break;
       }
@@ -161,13 +165,10 @@ export class Seeker implements MarkedRun {
       this.marks.forget();
       return this.putUpMarks(at);
     }
-    let marked = 0;
     for await (const stored of walk.commits()) {
       if (stored.from > at) break;
       walk.take(stored);
-      if (walk.records - marked < this.spacing) continue;
-      marked = walk.records;
-      walk.mark();
+      if (walk.isMarkDue(this.spacing)) walk.mark();
     }
   }
 }

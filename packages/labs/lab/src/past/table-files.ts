@@ -1,7 +1,7 @@
 // A node's tables as files beside the waymarks. Logs only grow at their end, so each stretch of a long one is a file
 // of its own that all later marks refer to: written with the tables, a log would be repeated in every mark.
 
-import type { Waymarks } from '@netreel/runtime';
+import type { NodeMark, Waymarks } from '@netreel/runtime';
 import { type NodeTables, revivedTables } from '@netreel/views';
 
 /** Less than this stays with the tables. */
@@ -29,8 +29,8 @@ export class TableFiles {
 
   constructor(private readonly marks: Waymarks) {}
 
-  /** `name`: of the node and its last commit. Returns the name of the file. */
-  write(name: string, node: NodeTables): string {
+  /** `name`: of the node and its last commit. */
+  write(name: string, node: NodeTables): Pick<NodeMark, 'tables' | 'tableBytes'> {
     const long = logsOf(node)
       .map(([owner, log]) => ({ log, parts: this.partsOf(`${name}-${owner}`, log) }))
       .filter(({ parts }) => parts.length > 0);
@@ -43,11 +43,10 @@ export class TableFiles {
     );
     try {
       const logs = long.map(({ log, parts }) => [log, parts.map((part) => part.file)] as const);
-      this.marks.write(file, { node, logs } satisfies TablesFile);
+      return { tables: file, tableBytes: this.marks.write(file, { node, logs } satisfies TablesFile) };
     } finally {
       long.forEach(({ log }, place) => prepend(log, [taken[place]!]));
     }
-    return file;
   }
 
   /** Undefined if one of the files is missing or damaged. */

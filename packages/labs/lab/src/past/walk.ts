@@ -28,8 +28,20 @@ export interface Snapshot {
   copy(): LabFold;
 }
 
+/** Marks of up to this size lie at the usual spacing, and larger ones further apart in proportion. */
+const USUAL_MARK_BYTES = 6 * 1024 * 1024;
+/** Creating a file takes as long as writing so many bytes of tables. */
+const FILE_BYTES = 16 * 1024;
+/** Reading so many bytes of history takes as long as folding a record. */
+const BYTES_A_RECORD = 256;
+
+/** What a node adds to the cost of a mark. */
+export const markBytesOf = ({ tableBytes }: NodeMark): number => FILE_BYTES + tableBytes;
+
 export class Walk {
   records = 0;
+  /** Messages between nodes change no table, and are most of a swarm's history. */
+  skipsMessages = true;
   lastAt: SimTime;
   private offset: number;
   private earliest = NEVER;
@@ -40,6 +52,8 @@ export class Walk {
   private readonly links: ChainReader[];
   readonly ends: { -readonly [K in keyof NodeMark]: NodeMark[K] }[];
   private readonly changed = new Set<number>();
+  /** What was taken since the last mark, and the size that the changed nodes had in that mark. */
+  private unmarked = { records: 0, historyBytes: 0, markBytes: 0 };
 
   private constructor(
     private readonly source: MarkedRun,
@@ -118,7 +132,7 @@ export class Walk {
   take(stored: PlacedCommit, upTo = NEVER, apply = (placed: Placed): void => this.fold.apply(placed)): void {
     const node = this.nodeOf(stored);
     this.links[node]!.check(stored);
-    const { records } = decodeStored(this.source.run, stored.node, stored);
+    const { records } = decodeStored(this.source.run, stored.node, stored, { skipsMessages: this.skipsMessages });
     const end = this.ends[node]!;
     for (const record of records) {
       if (record.at > upTo) break;
@@ -130,8 +144,17 @@ export class Walk {
     this.lastAt = Math.max(this.lastAt, end.at);
     this.offset = Math.max(this.offset, stored.end);
     this.earliest = Math.min(this.earliest, stored.from);
+    if (!this.changed.has(node)) this.unmarked.markBytes += markBytesOf(end);
     this.changed.add(node);
     this.records += records.length;
+    this.unmarked.records += records.length;
+    this.unmarked.historyBytes += stored.bytes.length;
+  }
+
+  /** Whether the history since the last mark is worth one of `markBytes`. `spacing`: records between small marks. */
+  isMarkDue(spacing: number, markBytes = this.unmarked.markBytes): boolean {
+    const { records, historyBytes } = this.unmarked;
+    return records >= spacing && records + historyBytes / BYTES_A_RECORD >= (spacing * markBytes) / USUAL_MARK_BYTES;
   }
 
   /** Leaves a waymark here. Only for a walk of all nodes that has taken every commit stored so far. */
@@ -139,11 +162,12 @@ export class Walk {
     const { marks } = this.source;
     for (const node of this.changed) {
       const end = this.ends[node]!;
-      end.tables = this.files.write(`${node}-${end.number}`, this.fold.nodes[node]!);
+      Object.assign(end, this.files.write(`${node}-${end.number}`, this.fold.nodes[node]!));
     }
     const mark = { offset: this.offset, earliest: this.earliest, nodes: this.ends.map((end) => ({ ...end })) };
     marks.add(mark);
     this.changed.clear();
+    this.unmarked = { records: 0, historyBytes: 0, markBytes: 0 };
     this.earliest = NEVER;
     return mark;
   }

@@ -19,6 +19,8 @@ export interface NodeMark {
   readonly sequence: number;
   /** Empty for a node without records. */
   readonly tables: string;
+  /** Of that file, before compression. */
+  readonly tableBytes: number;
 }
 
 export interface Waymark {
@@ -32,15 +34,15 @@ export interface Waymark {
 
 const LIST = 'waymarks.jsonl';
 const SUM_BYTES = 4;
-/** Every mark repeats the containers' logs, which compress well. */
-const COMPRESSED_FROM_BYTES = 256 * 1024;
+/** A smaller file would save few blocks of the disk. */
+const COMPRESSED_FROM_BYTES = 16 * 1024;
 /** The first byte of a compressed value; that of a serialized one is 0xff. */
 const COMPRESSED = 0;
 
 /** Where every run begins. */
 export function startingMark(names: readonly string[]): Waymark {
-  return { offset: 0, earliest: 0,
-    nodes: names.map((name) => ({ number: 0, chain: genesisHash(name), at: -1, sequence: 0, tables: '' })) };
+  return { offset: 0, earliest: 0, nodes: names.map((name) =>
+    ({ number: 0, chain: genesisHash(name), at: -1, sequence: 0, tables: '', tableBytes: 0 })) };
 }
 
 export class Waymarks {
@@ -81,8 +83,8 @@ export class Waymarks {
     }
   }
 
-  /** Stores a value beside the marks, atomically. */
-  write(file: string, value: unknown): void {
+  /** Stores a value beside the marks, atomically. Returns its size before compression. */
+  write(file: string, value: unknown): number {
     const plain = serialize(value);
     const body = plain.length < COMPRESSED_FROM_BYTES ? plain : Buffer.concat([Uint8Array.of(COMPRESSED),
       brotliCompressSync(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } })]);
@@ -90,6 +92,7 @@ export class Waymarks {
     sum.writeUInt32LE(crc32(body));
     mkdirSync(this.folder, { recursive: true, mode: 0o700 });
     writeWhole(join(this.folder, file), Buffer.concat([sum, body]));
+    return plain.length;
   }
 
   /** Deletes everything: it belongs to another history. */

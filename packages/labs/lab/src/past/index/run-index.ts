@@ -1,8 +1,8 @@
-// The index of a run, stored beside its waymarks: the overview, and for each segment between two waymarks its time
+// The index of a run, stored beside its waymarks: the overview, and for each segment of the history its time
 // span, its kinds of record and the lines that are read most. Any process can load it and continue where it ends.
 
 import { deflateSync, inflateSync } from 'node:zlib';
-import type { PlacedCommit, Waymark } from '@netreel/runtime';
+import { APPEND_BYTES, type PlacedCommit, type Waymark } from '@netreel/runtime';
 import { NEVER, type SimTime } from '@netreel/sim';
 import { type LabFold, type Placed, kindOf } from '@netreel/views';
 import type { Seeker } from '../seek.js';
@@ -23,7 +23,10 @@ export const STORED_KINDS: ReadonlySet<string> = new Set([
 ]);
 
 export interface Segment {
-  readonly start: Waymark;
+  /** The last waymark before it. In a large lab, several segments share one. */
+  start: Waymark;
+  /** By node: its last commit before the segment. */
+  readonly after: readonly number[];
   /** By node: its last commit up to the end of the segment. */
   numbers: readonly number[];
   /** Spans of neighbouring segments may overlap. */
@@ -47,7 +50,7 @@ interface IndexState {
 }
 
 const FILE = 'index';
-/** Commits are sorted by time in chunks of about so many bytes for each record between two waymarks. */
+/** Commits are sorted by time in chunks of at least so many bytes for each record of a segment. */
 const CHUNK_BYTES_A_RECORD = 4;
 /** The index is rewritten whole, so a large one is written less often: after so many new records for each change. */
 const RECORDS_A_SAVED_CHANGE = 10;
@@ -69,7 +72,7 @@ export class RunIndex {
     this.overview.attach(walk.fold);
     this.state = saved ?? {
       overview: this.overview.state,
-      segments: [segmentAt(seeker.beginning)],
+      segments: [segmentAt(seeker.beginning, walk.numbers)],
       records: 0,
       end: 0,
       lastWindow: 0,
@@ -82,7 +85,7 @@ export class RunIndex {
   static async open(seeker: Seeker): Promise<RunIndex> {
     const saved = seeker.marks.read(FILE) as IndexState | undefined;
     if (saved !== undefined) {
-      const [previous, mark] = saved.segments.slice(-2).map(({ start }) => start) as [Waymark, Waymark];
+      const [previous, mark] = [...new Set(saved.segments.map(({ start }) => start))].slice(-2) as [Waymark, Waymark];
       // Tables are needed only to continue.
       const wanted = saved.isComplete === true ? [] : undefined;
       const walk = (await seeker.isOwn(mark, previous)) ? Walk.from(seeker, mark, wanted) : undefined;
@@ -107,8 +110,9 @@ export class RunIndex {
       segment.numbers = walk.numbers;
       state.end = walk.lastAt;
       state.lastWindow = Math.max(state.lastWindow, chunk.at(-1)!.from);
-      if (segment.records >= this.seeker.spacing) {
-        this.seal();
+      if (segment.records >= this.seeker.spacing) this.seal();
+      if (walk.isMarkDue(this.seeker.spacing)) {
+        this.mark();
         if (state.records - this.savedRecords >= RECORDS_A_SAVED_CHANGE * state.overview.changes.length) this.save();
       }
       if (!(await goOn())) return;
@@ -127,7 +131,7 @@ export class RunIndex {
   save(): void {
     const { state } = this;
     if (state.segments.length === 1 || state.records === this.savedRecords) return;
-    if (state.segments.at(-1)!.records > 0) this.seal();
+    this.mark();
     this.seeker.marks.write(FILE, state);
     this.savedRecords = state.records;
   }
@@ -142,7 +146,7 @@ export class RunIndex {
   }
 
   /** The lines of any kinds in a segment, from the journal. */
-  async foldLines({ start, numbers }: Segment, kinds: ReadonlySet<string>): Promise<readonly EventLine[]> {
+  async foldLines({ start, after, numbers }: Segment, kinds: ReadonlySet<string>): Promise<readonly EventLine[]> {
     const walk = Walk.from(this.seeker, start) ?? Walk.from(this.seeker, this.seeker.beginning)!;
     const writer = new LineWriter(walk.fold, kinds);
     let left = walk.numbers.reduce((sum, number, node) => sum + numbers[node]! - number, 0);
@@ -150,7 +154,9 @@ export class RunIndex {
       for (const stored of chunk) {
         const node = walk.nodeOf(stored);
         if (stored.number > numbers[node]!) continue;
-        if (stored.number <= start.nodes[node]!.number) walk.take(stored);
+        const isBefore = stored.number <= after[node]!;
+        walk.skipsMessages = isBefore || !(kinds.has('message') || kinds.has('frame'));
+        if (isBefore) walk.take(stored);
         else walk.take(stored, NEVER, (placed) => writer.take(placed, kindOf(placed.record)));
         left--;
       }
@@ -173,35 +179,56 @@ export class RunIndex {
     this.state.records++;
   }
 
+  /** Begins a segment at a waymark, unless one begins here. */
+  private mark(): void {
+    const { segments } = this.state;
+    if (segments.at(-1)!.records > 0) this.seal();
+    const last = segments.at(-1)!;
+    if (last.start.nodes.some(({ number }, node) => number < last.after[node]!)) last.start = this.walk.mark();
+  }
+
   private seal(): void {
     const { segments, records } = this.state;
     const segment = segments.at(-1)!;
     const file = `${records - segment.records}-${records}.lines`;
     this.seeker.marks.write(file, deflateSync(JSON.stringify(this.writer.lines), { level: 1 }));
-    segments.push(segmentAt(this.walk.mark()));
+    segments.push(segmentAt(segment.start, this.walk.numbers));
     segment.file = file;
     this.writer.lines = [];
   }
 
-  /** A line may name what another node created just before, so commits are applied nearly in the order of time. */
+  /**
+   * A line may name what another node created just before, so commits are applied nearly in the order of time. They
+   * are stored in rounds, node by node, so a chunk ends where a node has its next turn, later than all before.
+   */
   private async *chunks(commits: AsyncIterable<PlacedCommit>): AsyncGenerator<readonly PlacedCommit[]> {
     const chunk: PlacedCommit[] = [];
     const sorted = (): PlacedCommit[] => chunk.splice(0).sort((one, other) => one.from - other.from);
-    let sizeBytes = 0;
+    const bytesMin = CHUNK_BYTES_A_RECORD * this.seeker.spacing;
+    const nodes = new Set<string>();
+    const bytesMax = 2 * APPEND_BYTES * this.seeker.lab.nodes.length;
+    let [sizeBytes, latest] = [0, 0];
     for await (const stored of commits) {
+      const { node, from } = stored;
+      const beginsRound = from >= latest && nodes.has(node) && node !== chunk.at(-1)!.node;
+      if (sizeBytes >= bytesMin && (beginsRound || sizeBytes >= bytesMax)) {
+        sizeBytes = 0;
+        nodes.clear();
+        yield sorted();
+      }
       chunk.push({ ...stored, bytes: Buffer.from(stored.bytes) });
+      nodes.add(node);
       sizeBytes += stored.bytes.length;
-      if (sizeBytes < CHUNK_BYTES_A_RECORD * this.seeker.spacing) continue;
-      sizeBytes = 0;
-      yield sorted();
+      latest = Math.max(latest, from);
     }
     if (chunk.length > 0) yield sorted();
   }
 }
 
-const segmentAt = (start: Waymark): Segment => ({
+const segmentAt = (start: Waymark, after: readonly number[]): Segment => ({
   start,
-  numbers: start.nodes.map(({ number }) => number),
+  after,
+  numbers: after,
   from: NEVER,
   to: -1,
   records: 0,
