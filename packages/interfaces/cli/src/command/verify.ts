@@ -54,7 +54,9 @@ export async function verifyCommand(context: CommandContext, reference: string,
       context.out(`✓ ${run}: ${records} records in ${commits} commits re-executed, every one equal; ` +
         `${history}\n`);
     } else if (isTruncated) {
-      context.out(`✗ ${run}: the history of ${difference.node} is cut short by more than a crash can lose; ` +
+      const how = manifest.mode === 'embedded' ? '; the run was killed during a write, or'
+        : ' by more than a crash can lose;';
+      context.out(`✗ ${run}: the history of ${difference.node} is cut short${how} ` +
         `the copy is truncated, or was made while the run was recorded\n  missing at ${formatTime(difference.at)}  ${
           difference.again}\n`);
     } else {
