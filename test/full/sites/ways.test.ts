@@ -2,16 +2,21 @@
 
 import { NodeMaker } from '@netreel/host';
 import { readScenario } from '@netreel/scenario';
+import { caveatEvents, isRecord } from '@netreel/sim';
 import { Measuring } from '@netreel/views';
-import { ScenarioOperator, World } from '@netreel/world';
+import { type CommitSink, ScenarioOperator, World } from '@netreel/world';
 
 function measured(text: string) {
   const scenario = readScenario('ways.yaml', `coordinator: false\n${text}`);
   const measuring = new Measuring(scenario);
   const reported: string[] = [];
-  measuring.tap.on('CaveatReported', ({ body }) => reported.push(body.detail));
+  const sink: CommitSink = (commit, node) => {
+    for (const { body } of commit.records)
+      if (isRecord(caveatEvents, body, 'CaveatReported')) reported.push(body.detail);
+    measuring.tap.see(commit, node);
+  };
   const maker = new NodeMaker();
-  const world = new World(scenario.lab, { become: (machine) => maker.become(machine), sink: measuring.tap.see });
+  const world = new World(scenario.lab, { become: (machine) => maker.become(machine), sink });
   measuring.network.watch(maker, world);
   const operator = new ScenarioOperator(scenario);
   world.run(operator);

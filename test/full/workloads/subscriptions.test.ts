@@ -9,7 +9,7 @@ import { testImageStore } from '../../support/images/store.js';
 import { PASSES, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js';
 
 const SLOW_MS = 600_000;
-const SHORT = { for: '2s', settle: '0s', recover: '1s' };
+const SHORT = { for: '2s', settle: '0s', recover: '1s' } as const;
 const CRASH = { fault: { kill: 'db', for: '300ms', restore: true } };
 const folder = temporaryFolder();
 
@@ -121,7 +121,7 @@ it('follows a command that streams, and one that ends', async () => {
 it('takes functions of a test', async () => {
   const lab = await startLab({ defaults: 4, hosts: 1 });
   const run = (isShown) => {
-    const log = [];
+    const log: object[] = [];
     const subscriptions = {
       publish: { call: ({ value }) => log.push({ id: log.length + 1, value }), position: '.' },
       subscribe: { call: ({ after }) => log.slice(Number(after)).filter(isShown), position: '.id', value: '.value' },
@@ -146,7 +146,7 @@ it(
 for (const [image, scheme, options, test] of [
   ['nats', 'nats', '-js -sd /data', it],
   ['redis', 'redis', '--appendonly yes --appendfsync always', itInRelease],
-]) {
+] as const) {
   test(
     `a real ${image} passes with a crash and more readers`,
     async () => {

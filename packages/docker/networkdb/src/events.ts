@@ -1,7 +1,36 @@
 // Changes of one host's copy of the eventually consistent half. `node` is a node's index: whom the row is about.
 
-import { defineRecords, type RecordOf } from '@netreel/sim';
-import { ENTRY_SHAPE } from './entry-shape.js';
+import { defineRecords, type RecordOf, type RowShape } from '@netreel/sim';
+
+/** The protobuf form of a `TableEntry`. Fields are in the order of the keys of the engine's objects. */
+export const ENTRY_SHAPE: RowShape = {
+  name: 'TableEntry',
+  fields: {
+    table: 'text',
+    key: 'hex',
+    node: 'int',
+    lamport: 'int',
+    value: [
+      { name: 'Peer', fields: { address: 'ipv4', mac: 'mac', vtep: 'ipv4' } },
+      { name: 'PeerOverIpv6', fields: { address: 'ipv4', mac: 'mac', vtep: 'ipv4', vtep6: 'text' } },
+      {
+        name: 'Endpoint',
+        fields: {
+          name: 'text',
+          names: 'texts',
+          address: 'ipv4',
+          vip: 'ipv4',
+          vipNames: 'texts',
+          service: 'text',
+          ports: 'texts',
+          disabled: 'flag',
+        },
+      },
+    ],
+    goneAt: 'ns',
+    print: 'int',
+  },
+};
 
 export const gossipEvents = defineRecords({
   /** The node is on the network. `address`: where its tunnel ends (VTEP). */

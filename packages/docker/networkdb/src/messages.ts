@@ -2,7 +2,7 @@
 // of its own, so that a fault rule can single it out.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
-import { ENTRY_SHAPE } from './entry-shape.js';
+import { ENTRY_SHAPE } from './events.js';
 
 export const gossipMessages = defineRecords({
   /** Are you there? Answered with the same number. */

@@ -26,7 +26,7 @@ describe('entries of gossip', () => {
     ['whose key is no hexadecimal number', [peer, { ...peer, key: 'C0x' }]],
     ['with a further key', [{ ...named, value: { ...named.value, more: 1 } }]],
     ['with a value of another type', [{ ...named, value: { ...named.value, names: 5 } }]],
-    ['with keys in another order', [Object.fromEntries(Object.entries(peer).toReversed())]],
+    ['with keys in another order', [Object.fromEntries(Object.entries(peer).reverse())]],
   ])('%s are read as they were written', (_, entries) => {
     const bytes = historyCodec.encodeRecord(sent(entries));
     const expected = JSON.stringify({ ok: true, record: sent(entries) });

@@ -22,8 +22,11 @@ it.each([
 });
 
 it("adds etcd's port only where the targets have none", () => {
-  const urlOf = (to) => read({ client: 'etcd://$target' }, { to }).operations[0].transport.url;
-  expect([['a'], ['a:1']].map(urlOf)).toEqual(['http://$target:2379/v3/kv/put', 'http://$target/v3/kv/put']);
+  const transportOf = (to) => read({ client: 'etcd://$target' }, { to }).operations[0]!.transport;
+  expect([['a'], ['a:1']].map(transportOf)).toMatchObject([
+    { url: 'http://$target:2379/v3/kv/put' },
+    { url: 'http://$target/v3/kv/put' },
+  ]);
 });
 
 it('sends no operation that is turned off, not even to calibrate it', () => {

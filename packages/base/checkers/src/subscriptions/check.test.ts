@@ -1,6 +1,9 @@
 // Each mutation of a sound history must get its own name, and no other, with every form of position.
 
+import type { ClientOperation } from '../history.js';
 import { findWrongEvents } from './check.js';
+
+type ReadOptions = Partial<Pick<ClientOperation, 'client' | 'phase'> & ClientOperation['subscription']>;
 
 const FORMS = {
   sparse: (n) => String(n * 7),
@@ -14,7 +17,7 @@ const but = (...left) => ALL.filter((n) => !left.includes(n));
 describe.each(Object.entries(FORMS).flatMap(([name, at]) => [true, false].map((isTold) => ({ name, at, isTold }))))(
   '$name positions, told to the publisher: $isTold',
   ({ at, isTold }) => {
-    const publish = (n) => ({
+    const publish = (n): ClientOperation => ({
       type: 'publish',
       client: 1,
       start: 2 * n,
@@ -34,7 +37,7 @@ describe.each(Object.entries(FORMS).flatMap(([name, at]) => [true, false].map((i
       ...more,
     });
     /** An event is its number, or a position's number with a value. */
-    const read = (after, got, { client = 9, phase = 'final', ...more } = {}) => ({
+    const read = (after, got, { client = 9, phase = 'final', ...more }: ReadOptions = {}): ClientOperation => ({
       type: 'subscribe',
       client,
       start: 40,
@@ -52,7 +55,7 @@ describe.each(Object.entries(FORMS).flatMap(([name, at]) => [true, false].map((i
       },
     });
     const expired = (oldest?) => read(0, [1, 2], { phase: 'repeated', hasExpired: true, oldest: oldest && at(oldest) });
-    const kindsOf = (operations, { allowsRepeats = false, announcesTrims = false, others = ALL } = {}) => {
+    const kindsOf = (operations, { allowsRepeats = false, announcesTrims = false, others = ALL as unknown[] } = {}) => {
       const history = [0, ...ALL].map(publish).concat(
         [7, 8].map((client) => read(0, others, { client })),
         operations,
