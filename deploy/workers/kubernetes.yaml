@@ -1,4 +1,4 @@
-# Workers for runs and searches. docs/many-machines.md describes the Secret that they need.
+# Workers for runs and searches. docs/experiments/many-machines.md describes the Secret that they need.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

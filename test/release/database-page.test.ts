@@ -1,4 +1,4 @@
-// Types docs/databases.md, docs/races.md and README's anomaly, with the test images as the official ones.
+// Types docs/chaos/README.md, docs/chaos/races.md and README's anomaly, with the test images as the official ones.
 
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { testImageFolders } from '../support/images/store.js';
 import { blocksOf, transcriptOf } from '../support/markdown.js';
 import { terminal } from '../support/terminal.js';
 
-const PAGE = 'docs/databases.md';
+const PAGE = 'docs/chaos/README.md';
 const reader = terminal();
 const { folder } = reader;
 /** With a command outside `node_modules` on the path, hints say `netreel`, as after a global installation. */
@@ -22,7 +22,7 @@ it('README.md shows the cycle of a write skew', async () => {
   expectAsInReadme(await type(`! ${transcriptOf('README.md', 'console anomaly')[0]![0]}`), 'anomaly');
 });
 
-it('docs/databases.md leads from a cluster to a shrunk anomaly, and to the safe setting', async () => {
+it('docs/chaos/README.md leads from a cluster to a shrunk anomaly, and to the safe setting', async () => {
   writeFileSync(join(folder, 'etcd.yaml'), blocksOf(PAGE, 'yaml etcd.yaml')[0]!);
   await load('etcd', 'quay.io/coreos/etcd:v3.4.23');
   for (const [command, shown] of transcriptOf(PAGE)) {
@@ -33,8 +33,8 @@ it('docs/databases.md leads from a cluster to a shrunk anomaly, and to the safe 
   expect(await type(safe!)).toMatch(/✓ .*5 runs/);
 });
 
-it('docs/races.md leads from a released server to its line', async () => {
+it('docs/chaos/races.md leads from a released server to its line', async () => {
   await load('etcd-3.4.16', 'quay.io/coreos/etcd:v3.4.16');
-  for (const [command, shown] of transcriptOf('docs/races.md')) expectShown(await type(`! ${command}`), shown);
-  expect(await type(blocksOf('docs/races.md', 'sh')[0]!)).toMatch(/raft.go:249[^]*gdb -ix[^]*dlv core/);
+  for (const [command, shown] of transcriptOf('docs/chaos/races.md')) expectShown(await type(`! ${command}`), shown);
+  expect(await type(blocksOf('docs/chaos/races.md', 'sh')[0]!)).toMatch(/raft.go:249[^]*gdb -ix[^]*dlv core/);
 }, 900_000);

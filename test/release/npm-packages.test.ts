@@ -1,4 +1,4 @@
-// Every package of npm that docs/node-programs.md calls tested, in one process and over several, and re-executed.
+// Runs each tested package of docs/programs/node-programs.md in one process and in several, and re-executes it.
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

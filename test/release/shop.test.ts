@@ -1,4 +1,4 @@
-// The shop as its own page and docs/debugging.md walk through it: a partition makes a customer pay twice,
+// The shop as its own page and docs/replay/debugging.md walk through it: a partition makes a customer pay twice,
 // the debugger shows why, and the idempotent program does not. Each test continues where the one before it ended.
 
 import { spawn } from 'node:child_process';
@@ -12,7 +12,7 @@ import { terminal } from '../support/terminal.js';
 import { ROOT } from '../support/command.js';
 
 const PAGE = 'examples/shop/README.md';
-const DEBUGGING = 'docs/debugging.md';
+const DEBUGGING = 'docs/replay/debugging.md';
 const TWICE = '50 orders at 100 cents, 5100 cents charged';
 const ONCE = '50 orders at 100 cents, 5000 cents charged';
 
@@ -95,7 +95,7 @@ async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
   }
 }
 
-it('docs/debugging.md: the debugger stops between the two payments', async () => {
+it('docs/replay/debugging.md: the debugger stops between the two payments', async () => {
   const port = await freePort();
   const blocks = blocksOf(DEBUGGING, 'sh').filter((block) => block.includes('netreel debug'));
   const session = typeNew(blocks, { '--at 25s': `--at 25s --port ${port}` });
@@ -114,7 +114,7 @@ it('docs/debugging.md: the debugger stops between the two payments', async () =>
   expect(output).toMatch(/order 4, attempt 1: Query read timeout[^]*Debugger listening on ws:/);
 });
 
-it('docs/debugging.md: a live lab accepts a debugger', async () => {
+it('docs/replay/debugging.md: a live lab accepts a debugger', async () => {
   const block = blocksOf(DEBUGGING, 'sh').find((each) => each.includes('netreel up'))!;
   expect(await type(`${block}./netreel down`, { '--inspect': '--inspect 0' })).toContain('Debugger listening on ws:');
 });

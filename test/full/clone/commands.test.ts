@@ -1,4 +1,4 @@
-// The commands of docs/clone.md and docs/record.md, with a live lab in the role of the real cluster.
+// The commands of docs/diagnose/clone.md and docs/replay/README.md, with a live lab in the role of the real cluster.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -46,8 +46,8 @@ steps:
   sockets = (await cluster.type('netreel env host1; netreel env host2')).match(/unix:\/\/[^\s']+/g)!;
 });
 
-it('clones, explores and checks as docs/clone.md says', async () => {
-  const [clone, capture, agree] = blocksOf('docs/clone.md', 'sh');
+it('clones, explores and checks as docs/diagnose/clone.md says', async () => {
+  const [clone, capture, agree] = blocksOf('docs/diagnose/clone.md', 'sh');
   expect(await type(clone!, { ...engines(), '--runs 100': '--runs 1 --parallel 0 || [ $? = 1 ]' })).toMatch(
     /equal +(\d+) of \1 [^]* web\n/,
   );
@@ -126,8 +126,8 @@ const idleKb = (): number =>
     }),
   );
 
-it('replays an incident as docs/record.md says', async () => {
-  const [look, fork, record, replay] = blocksOf('docs/record.md', 'sh');
+it('replays an incident as docs/replay/README.md says', async () => {
+  const [look, fork, record, replay] = blocksOf('docs/replay/README.md', 'sh');
   const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`], {
     cwd: folder,
     env: { ...process.env, NETREEL_HOME: home },

@@ -1,4 +1,4 @@
-// The commands of docs/your-server.md against a real engine with a real ufw, read over a real sshd.
+// The commands of docs/diagnose/README.md against a real engine with a real ufw, read over a real sshd.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -39,7 +39,7 @@ const runApp = (options = ''): string =>
     const env = { ...process.env, DOCKER_HOST: engine.address };
     return execFileSync(program!, [...words, 'sh', '-ec', script], { encoding: 'utf8', env, stdio: 'pipe' });
   };
-  const [one, all, exposed, tried, byHand] = blocksOf('docs/your-server.md', 'sh');
+  const [one, all, exposed, tried, byHand] = blocksOf('docs/diagnose/README.md', 'sh');
   const failing = (block: string | undefined, replaced = {}) => type(`${block!.trim()} || echo status $?`, replaced);
   const rules = () => onServer('iptables -S; iptables -t nat -S; docker ps -aq');
   /** Runs the block on a pseudo-terminal, and types one answer at each prompt for a password. */

@@ -69,7 +69,7 @@ it("a swarm's folder tells the outage that a real probe saw, and the lost leader
   const { report } = await replayRecording(context, { folder, fromMs: 0, toMs: Infinity });
   expect([...flawsOf(report), ...inventedWords(report.story!, folder)]).toEqual([]);
   const told = storyLines(report.story!, false, 0).join('\n');
-  expectShown(told, transcriptOf('docs/record.md', 'console example')[0]![1]);
+  expectShown(told, transcriptOf('docs/replay/README.md', 'console example')[0]![1]);
   expect(told).toContain('✗ web → api:8000, for 81 s');
   expect(report.story!.entries.map(({ change }) => change)).toContain('host2 was promoted to a manager');
   expect(report.gaps.join()).not.toContain('power loss');

@@ -1,4 +1,4 @@
-// Redraws docs/trace.png, the picture of README.md, in the console:
+// Redraws docs/diagnose/trace.png, the picture of README.md, in the console:
 //
 //   node test/full/console/draw-trace.mjs "$(command -v chromium)"
 
@@ -38,7 +38,7 @@ try {
   await page.getByLabel('Sender').selectOption('client');
   await page.getByLabel('Container', { exact: true }).selectOption('web');
   await page.getByText('does not allow').waitFor();
-  await page.locator('.map').screenshot({ path: join(ROOT, 'docs/trace.png') });
+  await page.locator('.map').screenshot({ path: join(ROOT, 'docs/diagnose/trace.png') });
 } finally {
   server.kill('SIGINT');
   await Promise.all([browser.close(), ended]);

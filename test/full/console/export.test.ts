@@ -1,4 +1,4 @@
-// Types the blocks of docs/console.md, and checks that an exported session builds the same lab.
+// Types the blocks of docs/replay/console.md, and checks that an exported session builds the same lab.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { blocksOf } from '../../support/markdown.js';
 import { isInstalled, terminal } from '../../support/terminal.js';
 
 const { type, folder } = terminal();
-const [up, session, api] = blocksOf('docs/console.md', 'sh') as [string, string, string];
+const [up, session, api] = blocksOf('docs/replay/console.md', 'sh') as [string, string, string];
 let greeting: string;
 
 beforeAll(async () => {

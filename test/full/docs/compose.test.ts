@@ -4,7 +4,7 @@ import { TestLab, labOf } from '@netreel/testkit';
 import { blocksOf } from '../../support/markdown.js';
 import { isInstalled, terminal } from '../../support/terminal.js';
 
-const PAGE = 'docs/compose.md';
+const PAGE = 'docs/drills/compose.md';
 const { folder, type } = terminal();
 const present = isInstalled('docker-compose');
 if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE} is skipped`);
@@ -16,7 +16,7 @@ if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE}
     for (const info of ['yaml compose.yaml', 'nginx proxy.conf', 'dockerfile Dockerfile']) {
       writeFileSync(join(folder, 'shop', info.split(' ')[1]!), blocksOf(PAGE, info)[0]!);
     }
-    writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/programs.md', 'yaml images.yaml')[0]!);
+    writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/programs/README.md', 'yaml images.yaml')[0]!);
     const output = await type(`cd shop\n${blocksOf(PAGE, 'sh').at(-1)!}`, {
       '--detach': '--detach --no-ports --images ../images.yaml',
     });
@@ -28,13 +28,13 @@ if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE}
   300_000,
 );
 
-test('a container reaches the engine as docs/programs.md shows', () => {
-  const { stdout } = new TestLab(labOf(1)).shell('host1', blocksOf('docs/programs.md', 'sh')[0]!);
+test('a container reaches the engine as docs/programs/README.md shows', () => {
+  const { stdout } = new TestLab(labOf(1)).shell('host1', blocksOf('docs/programs/README.md', 'sh')[0]!);
   expect(stdout).toContain('"Names":["/proxy"]');
 });
 
-test('Traefik routes as docs/servers.md shows', () => {
-  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/servers.md', 'sh')[1]!).stdout).toContain(
+test('Traefik routes as docs/programs/imitations.md shows', () => {
+  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/programs/imitations.md', 'sh')[1]!).stdout).toContain(
     'Welcome to nginx',
   );
 });

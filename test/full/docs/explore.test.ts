@@ -5,7 +5,7 @@ import { itInRelease } from '../../support/extent.js';
 import { blocksOf, code, pageText } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
 
-const PAGE = 'docs/explore.md';
+const PAGE = 'docs/chaos/explore.md';
 const reader = terminal();
 
 itInRelease('the walk finds a bug, and the file that it writes fails again', async () => {

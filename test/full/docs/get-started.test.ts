@@ -1,4 +1,4 @@
-// Types docs/get-started.md, with the test images as the real ones. Each test continues where the one before it ended.
+// Types docs/drills/README.md, with the test images as the real ones. Each test continues the one before it.
 
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { blocksOf, pageText, patched } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
 import { expectAsInReadme, expectShown } from './shown.js';
 
-const PAGE = 'docs/get-started.md';
+const PAGE = 'docs/drills/README.md';
 const [install, doctor, copy, init, drillAgain, addToCi, ...untyped] = blocksOf(PAGE, 'sh');
 const [services, finding, success] = blocksOf(PAGE, 'text').map((excerpt) => `…${excerpt}…`);
 

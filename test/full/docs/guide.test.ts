@@ -5,7 +5,7 @@ import { isInstalled } from '../../support/terminal.js';
 import { warmTerminal } from '../../support/warm-terminal.js';
 import { expectShown } from './shown.js';
 
-const PAGE = 'docs/guide.md';
+const PAGE = 'docs/start/first-scenario.md';
 const { folder, type } = warmTerminal();
 const [run, explain, rerun, map, serve, ...untyped] = blocksOf(PAGE, 'sh');
 

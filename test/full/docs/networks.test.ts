@@ -1,10 +1,10 @@
-// Types docs/networks.md. Each command continues in the lab of the one before it.
+// Types docs/start/networks.md. Each command continues in the lab of the one before it.
 
 import { blocksOf, transcriptOf } from '../../support/markdown.js';
 import { warmTerminal } from '../../support/warm-terminal.js';
 import { expectShown } from './shown.js';
 
-const PAGE = 'docs/networks.md';
+const PAGE = 'docs/start/networks.md';
 const { type } = warmTerminal();
 const [up, down, ...untyped] = blocksOf(PAGE, 'sh');
 

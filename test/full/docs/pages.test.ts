@@ -28,11 +28,11 @@ describe('a recorded tour', () => {
   });
 });
 
-it('docs/trace.md traces a recorded run', async () => {
-  writeFileSync(join(folder, 'shop.yaml'), blocksOf('docs/trace.md', 'yaml')[0]!);
-  const output = await type(`${blockWith('docs/trace.md', 'netreel trace').trim()} || echo "exit status $?"`);
+it('docs/diagnose/trace.md traces a recorded run', async () => {
+  writeFileSync(join(folder, 'shop.yaml'), blocksOf('docs/diagnose/trace.md', 'yaml')[0]!);
+  const output = await type(`${blockWith('docs/diagnose/trace.md', 'netreel trace').trim()} || echo "exit status $?"`);
   expect(output.replace(/since .*/, 'since  …')).toContain(
-    `${blocksOf('docs/trace.md', 'text')[0]!.trim()}\nexit status 1`,
+    `${blocksOf('docs/diagnose/trace.md', 'text')[0]!.trim()}\nexit status 1`,
   );
 });
 
@@ -42,11 +42,11 @@ async function expectTranscript(page: string): Promise<void> {
   }
 }
 
-itInRelease('docs/reach.md tries a switch of the firewall backend, and the way back', async () => {
-  writeFileSync(join(folder, 'switch.yaml'), blocksOf('docs/reach.md', 'yaml')[1]!);
-  const [run, there] = blockWith('docs/reach.md', 'switch.yaml').trim().split('\n') as [string, string];
+itInRelease('docs/diagnose/reach.md tries a switch of the firewall backend, and the way back', async () => {
+  writeFileSync(join(folder, 'switch.yaml'), blocksOf('docs/diagnose/reach.md', 'yaml')[1]!);
+  const [run, there] = blockWith('docs/diagnose/reach.md', 'switch.yaml').trim().split('\n') as [string, string];
   await type(run);
-  expectShown(await type(there), blocksOf('docs/reach.md', 'text')[1]!);
+  expectShown(await type(there), blocksOf('docs/diagnose/reach.md', 'text')[1]!);
   await type(run);
   const back = there.slice(there.indexOf('--try')).replace('nftables', 'iptables');
   expect(await type(`${there} ${back}`)).toMatch(/No listening port opens or closes.\s*$/);
@@ -54,15 +54,15 @@ itInRelease('docs/reach.md tries a switch of the firewall backend, and the way b
 
 it('README.md traces a closed port', () => expectTranscript('README.md'));
 
-it('docs/experiments.md leads from a question to a table', async () => {
-  writeFileSync(join(folder, 'distance.yaml'), blocksOf('docs/experiments.md', 'yaml')[0]!);
-  await expectTranscript('docs/experiments.md');
+it('docs/experiments/README.md leads from a question to a table', async () => {
+  writeFileSync(join(folder, 'distance.yaml'), blocksOf('docs/experiments/README.md', 'yaml')[0]!);
+  await expectTranscript('docs/experiments/README.md');
 });
 
-it('docs/symptoms.md finds the cause of each symptom', async () => {
-  writeFileSync(join(folder, 'broken.yaml'), blocksOf('docs/symptoms.md', 'yaml')[0]!);
+it('docs/diagnose/symptoms.md finds the cause of each symptom', async () => {
+  writeFileSync(join(folder, 'broken.yaml'), blocksOf('docs/diagnose/symptoms.md', 'yaml')[0]!);
   await type('netreel run broken.yaml');
-  await expectTranscript('docs/symptoms.md');
+  await expectTranscript('docs/diagnose/symptoms.md');
 });
 
 describe('a live lab', () => {
@@ -80,54 +80,57 @@ describe('a live lab', () => {
     expect(await type(blockWith('README.md', 'netreel verify'))).toMatch(/ web\n[^]*every one equal/);
   });
 
-  itWith('curl')('docs/live-labs.md publishes a port', async () => {
-    expect(await type(blockWith('docs/live-labs.md', 'localhost:8080'), { 8080: await freePort() })).toContain(
+  itWith('curl')('docs/labs/live-labs.md publishes a port', async () => {
+    expect(await type(blockWith('docs/labs/live-labs.md', 'localhost:8080'), { 8080: await freePort() })).toContain(
       'Welcome to nginx',
     );
   });
 
-  it('docs/live-labs.md opens a port of this machine', async () => {
+  it('docs/labs/live-labs.md opens a port of this machine', async () => {
     const { port, close } = await greetingServer();
-    expect(await type(blockWith('docs/live-labs.md', '--open'), { 5432: port }).finally(close)).toContain(
+    expect(await type(blockWith('docs/labs/live-labs.md', '--open'), { 5432: port }).finally(close)).toContain(
       'from this machine',
     );
   });
 
   const hasNamespaces = spawnSync('unshare', ['-rnm', 'true']).status === 0;
-  (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/live-labs.md attaches a program', async () => {
-    expect(await type(blockWith('docs/live-labs.md', 'netreel attach'))).toContain('Welcome to nginx');
+  (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/labs/live-labs.md attaches a program', async () => {
+    expect(await type(blockWith('docs/labs/live-labs.md', 'netreel attach'))).toContain('Welcome to nginx');
   });
 
-  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/live-labs.md mixes images', async () => {
-    const port = await freePort();
-    writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
-    writeFileSync(
-      join(folder, 'compose.yaml'),
-      blocksOf('docs/live-labs.md', 'yaml compose.yaml')[0]!
-        .replace(/nginx -c .*/, 'node web.js')
-        .replace('8080', String(port)),
-    );
-    expect(
-      await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
+  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)(
+    'docs/labs/live-labs.md mixes images',
+    async () => {
+      const port = await freePort();
+      writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
+      writeFileSync(
+        join(folder, 'compose.yaml'),
+        blocksOf('docs/labs/live-labs.md', 'yaml compose.yaml')[0]!
+          .replace(/nginx -c .*/, 'node web.js')
+          .replace('8080', String(port)),
+      );
+      expect(
+        await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
       eval "$(./netreel env)"; docker-compose up -d
       curl -sS --retry 60 --retry-delay 1 --retry-all-errors http://localhost:${port}
       ./netreel docker host1 ps --format '{{.Image}}'`),
-    ).toMatch(/real web[^]*nginx/);
-  });
+      ).toMatch(/real web[^]*nginx/);
+    },
+  );
 
   // test/full/e2e/joined-machine.test.ts runs the script on another kernel namespace.
-  it('docs/live-labs.md prints the script for another machine', async () => {
+  it('docs/labs/live-labs.md prints the script for another machine', async () => {
     expect(
-      await type(blockWith('docs/live-labs.md', 'netreel join'), {
+      await type(blockWith('docs/labs/live-labs.md', 'netreel join'), {
         '| ssh root@10.0.0.7 sh': `--port ${await freePort()}`,
         '10.0.0.7': '127.0.0.1',
       }),
     ).toContain('type vxlan');
   });
 
-  itWith('docker')('docs/library.md prepares it for testcontainers', async () => {
+  itWith('docker')('docs/labs/library.md prepares it for testcontainers', async () => {
     expect(
-      await type(blockWith('docs/library.md', 'TESTCONTAINERS'), {
+      await type(blockWith('docs/labs/library.md', 'TESTCONTAINERS'), {
         'npx vitest run': 'docker run --rm busybox echo "at $TESTCONTAINERS_HOST_OVERRIDE"',
       }),
     ).toContain('at 127.0.0.1');

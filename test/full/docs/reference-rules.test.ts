@@ -20,7 +20,7 @@ const link = (id: string) => `[${code(id)}](./${id}.md)`;
 const wrapped = (text: string) => text.replace(/(.{1,100})(?: |$)/g, '$1\n').trimEnd();
 const block = (language: string, text: string) => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
 
-const SAFE_STEPS = 'See [how to apply a fix](../drill.md#apply-a-fix-to-a-running-system).';
+const SAFE_STEPS = 'See [how to apply a fix](../drills/drill.md#apply-a-fix-to-a-running-system).';
 
 function expectFile(path: string, parts: readonly string[]): void {
   const text = `${parts.join('\n\n')}\n`;

@@ -11,11 +11,15 @@ type Note = readonly [level: Level, text: string, calls: readonly CallName[]];
 const NOTES: readonly Note[] = [
   [
     'partial',
-    'see [sockets](../real-images.md#sockets-and-terminals)',
+    'see [sockets](../programs/real-images.md#sockets-and-terminals)',
     ['socket', 'bind', 'getsockopt', 'setsockopt', 'sendto', 'sendmsg', 'sendmmsg', 'ioctl'],
   ],
   ['partial', 'no urgent data', ['recvfrom', 'recvmsg', 'recvmmsg']],
-  ['partial', 'see [files](../real-images.md#files)', ['setxattr', 'lsetxattr', 'fsetxattr', 'statfs', 'fstatfs']],
+  [
+    'partial',
+    'see [files](../programs/real-images.md#files)',
+    ['setxattr', 'lsetxattr', 'fsetxattr', 'statfs', 'fstatfs'],
+  ],
   ['partial', 'no `O_TMPFILE`', ['open', 'openat']],
   ['partial', 'no `O_TMPFILE`; of `RESOLVE_*` only `BENEATH` and `NO_*LINKS`, on a path without links', ['openat2']],
   ['partial', 'no devices but `/dev/net/tun`', ['mknod', 'mknodat']],

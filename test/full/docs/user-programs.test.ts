@@ -19,9 +19,9 @@ const { folder, type } = terminal();
   mkdirSync(join(folder, 'app'));
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, 'app', name), text);
   const [start, issue, ...others] = [
-    ...blocksOf('docs/node-programs.md', 'sh'),
-    ...blocksOf('docs/servers.md', 'sh').filter((block) => block.includes('postgres')),
-    ...blocksOf('docs/python-programs.md', 'sh'),
+    ...blocksOf('docs/programs/node-programs.md', 'sh'),
+    ...blocksOf('docs/programs/imitations.md', 'sh').filter((block) => block.includes('postgres')),
+    ...blocksOf('docs/programs/python-programs.md', 'sh'),
   ];
   expect(await type([issue, start, ...others].join(''), { '--detach': '--detach --pace max' })).toMatch(
     /over TLS[^]*PostgreSQL 19[^]*Python says 42/,

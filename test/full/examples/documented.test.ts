@@ -1,4 +1,4 @@
-// The library's examples in docs/library.md compile against its public types, and run.
+// The library's examples in docs/labs/library.md compile against its public types, and run.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { blocksOf } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
 
 const root = join(__dirname, '../../..');
-const BLOCKS = blocksOf('docs/library.md', 'ts');
+const BLOCKS = blocksOf('docs/labs/library.md', 'ts');
 
 /** What the compiler says of blocks, each a file of its own. */
 function complaintsAbout(blocks: readonly string[]): string {

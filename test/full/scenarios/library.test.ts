@@ -51,7 +51,7 @@ describe('the library of failures', () => {
   });
 
   it('the page lists each', () => {
-    const page = readFileSync(join(folder, '..', 'docs', 'failures.md'), 'utf8');
+    const page = readFileSync(join(folder, '..', 'docs/reference/docker-bugs.md'), 'utf8');
     for (const name of stories) expect(page).toContain(`(../scenarios/failures/${name})`);
   });
 });

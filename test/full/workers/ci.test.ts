@@ -1,4 +1,4 @@
-// Types the commands of docs/ci.md, including those in its pipelines.
+// Types the commands of docs/drills/ci.md, including those in its pipelines.
 
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { PATIENCE_MS } from './processes.js';
 
 jest.setTimeout(PATIENCE_MS);
 
-const PAGE = 'docs/ci.md';
+const PAGE = 'docs/drills/ci.md';
 const { folder, type } = warmTerminal();
 const [batch, examine] = blocksOf(PAGE, 'sh');
 const [github] = blocksOf(PAGE, 'yaml .github/workflows/netreel.yml');

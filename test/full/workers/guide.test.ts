@@ -1,4 +1,4 @@
-// Types docs/many-machines.md, with the loopback for its machines and a folder for its bucket.
+// Types docs/experiments/many-machines.md, with the loopback for its machines and a folder for its bucket.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { PATIENCE_MS, isGone, until, urlOf } from './processes.js';
 
 jest.setTimeout(PATIENCE_MS);
 
-const PAGE = 'docs/many-machines.md';
+const PAGE = 'docs/experiments/many-machines.md';
 const STORE = { 's3://netreel/runs': 'bucket' };
 const SIGN_IN = '. accounts/submitter.env\n';
 
@@ -94,7 +94,7 @@ describeWith('redis', PAGE, () => {
   });
 
   it('a sweep gets its measures from workers', async () => {
-    writeFileSync(join(folder, 'distance.yaml'), blocksOf('docs/experiments.md', 'yaml')[0]!);
+    writeFileSync(join(folder, 'distance.yaml'), blocksOf('docs/experiments/README.md', 'yaml')[0]!);
     await type(`${SIGN_IN}netreel run distance.yaml --seed 1 --sweep delay=5ms,35ms --csv d.csv --on "$NETREEL_REDIS"`);
     expect(read('d.csv')).toMatch(/^5ms,1,0\.020.*\n35ms,1,0\.140/m);
   });

@@ -36,7 +36,7 @@ describe('the check itself', () => {
     ['packages/a/README.md', '`src/x/y.ts` `y.ts` `src/x/` `packages/b/src/z.ts`', 0],
     ['packages/a/README.md', '`src/z.ts` `z.ts` `src/gone` `packages/b/src/y.ts`', 4],
     ['CONTRIBUTING.md', '`y.ts` `z.ts` `gone.ts`', 1],
-    ['docs/library.md', '`my.test.ts` `packages/gone`', 1],
+    ['docs/labs/library.md', '`my.test.ts` `packages/gone`', 1],
   ])('checks the paths in %s: %s', (page, text, count) => {
     expect(checkPaths(page, text, withFolders(['packages/a/src/x/y.ts', 'packages/b/src/z.ts']))).toHaveLength(count);
   });

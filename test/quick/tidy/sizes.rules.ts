@@ -8,8 +8,8 @@ describe('sizes', () => {
     expectNone(code.filter((path) => path.startsWith(`${part}/`)).flatMap((path) => checkSizes(sourceOf(path))));
   });
 
-  it('the README and Get started have fewer than 2,000 words together', () => {
-    expect(['README.md', 'docs/get-started.md'].flatMap((page) => read(page).match(/\S+/g)).length).toBeLessThan(2000);
+  it('the README has fewer than 1,400 words', () => {
+    expect(read('README.md').match(/\S+/g)!.length).toBeLessThan(1400);
   });
 
   it('a package has one index.ts at most', () => {

@@ -22,7 +22,7 @@ export function checkText(path: string, text: string): string[] {
     const complaints: string[] = [];
     const marker = MARKERS.exec(line);
     if (marker !== null) complaints.push(
-      `${where}: ${marker[0]} left behind; do it, or write it down in docs/limitations.md`);
+      `${where}: ${marker[0]} left behind; do it, or write it down in docs/about/limitations.md`);
     const machine = MACHINE_PATHS.exec(line);
     if (machine !== null) complaints.push(
       `${where}: ${machine[0]} is a path of one machine; derive it from the file's own place`);

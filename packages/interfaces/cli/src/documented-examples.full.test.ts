@@ -13,8 +13,8 @@ const pageOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const PAGES = [
   'README.md',
   'deploy/README.md',
-  ...readdirSync(join(ROOT, 'docs'))
-    .filter((name) => name.endsWith('.md'))
+  ...readdirSync(join(ROOT, 'docs'), { encoding: 'utf8', recursive: true })
+    .filter((name) => name.endsWith('.md') && !/^(adr|contributing|reference|rules)\//.test(name))
     .map((name) => `docs/${name}`),
 ];
 
@@ -61,7 +61,7 @@ describe('an example of the documentation', () => {
   });
 
   it("shows a check of one's own that works", async () => {
-    const source = /```ts\n([^]*?)```/.exec(pageOf('docs/scenarios.md'))![1]!;
+    const source = /```ts\n([^]*?)```/.exec(pageOf('docs/labs/scenarios.md'))![1]!;
     const include = (path: string) => (path === 'checks.ts' ? { name: path, text: source } : undefined);
     const scenario = (count: number): string =>
       `name: own\nhosts: 1\nsteps:\n  - each: { n: 1 to ${count} }\n`

@@ -50,7 +50,7 @@ export const LAB_ROUTES: readonly Route[] = [
     method: 'WebSocket',
     path: '/standby/RUN',
     about:
-      'While it is open, [prepares](../console.md#forking) `fork RUN --at MOMENT --live --detach` for '
+      'While it is open, [prepares](../replay/console.md#forking) `fork RUN --at MOMENT --live --detach` for '
       + '`/api/command`. Send `{ "at": MOMENT, "isMoving": false }`, or `true` for a moment that goes on moving.',
     returns: '`{ reached, isBusy }` as the re-execution proceeds',
     connect: prepareForks,

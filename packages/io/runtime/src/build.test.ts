@@ -36,7 +36,7 @@ it.each([
   'packages/base/sim/src/a.test.ts',
   'packages/interfaces/testkit/src/lab.ts',
   'packages/base/sim/dist/a.js',
-  'docs/guide.md',
+  'docs/start/first-scenario.md',
   'packages/base/sim/src/.a.ts.swp',
   'packages/.DS_Store',
 ])('%s is not in the name', (file) => {

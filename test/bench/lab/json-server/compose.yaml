@@ -1,4 +1,4 @@
-# docs/findings.md has the commands that drill this project.
+# docs/about/findings.md has the commands that drill this project.
 services:
   json-server:
     image: test/json-server

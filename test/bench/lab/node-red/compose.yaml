@@ -1,4 +1,4 @@
-# docs/findings.md has the commands that drill this project.
+# docs/about/findings.md has the commands that drill this project.
 services:
   node-red:
     image: test/node-red
