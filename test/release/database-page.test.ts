@@ -17,11 +17,6 @@ const load = (image: string, tag: string) => type(`netreel image load '${testIma
 
 beforeAll(() => symlinkSync(join(ROOT, 'examples'), join(folder, 'examples')));
 
-it('README.md shows the cycle of a write skew', async () => {
-  await load('postgres', 'postgres:15');
-  expectAsInReadme(await type(`! ${transcriptOf('README.md', 'console anomaly')[0]![0]}`), 'anomaly');
-});
-
 it('docs/chaos/README.md leads from a cluster to a shrunk anomaly, and to the safe setting', async () => {
   writeFileSync(join(folder, 'etcd.yaml'), blocksOf(PAGE, 'yaml etcd.yaml')[0]!);
   await load('etcd', 'quay.io/coreos/etcd:v3.4.23');
@@ -33,8 +28,12 @@ it('docs/chaos/README.md leads from a cluster to a shrunk anomaly, and to the sa
   expect(await type(safe!)).toMatch(/✓ .*5 runs/);
 });
 
-it('docs/chaos/races.md leads from a released server to its line', async () => {
+it('README.md and docs/chaos/races.md lead from a released server to its line', async () => {
   await load('etcd-3.4.16', 'quay.io/coreos/etcd:v3.4.16');
-  for (const [command, shown] of transcriptOf('docs/chaos/races.md')) expectShown(await type(`! ${command}`), shown);
+  const [command, shown] = transcriptOf('docs/chaos/races.md')[0]!;
+  const output = await type(`! ${command}`);
+  expectShown(output, shown);
+  expect(transcriptOf('README.md', 'console anomaly')[0]![0]).toBe(command);
+  expectAsInReadme(output, 'anomaly');
   expect(await type(blocksOf('docs/chaos/races.md', 'sh')[0]!)).toMatch(/raft.go:249[^]*gdb -ix[^]*dlv core/);
 }, 900_000);
