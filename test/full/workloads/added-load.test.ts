@@ -23,7 +23,9 @@ async function ran(keys: object, ...later: object[]) {
   return {
     added: readClientHistory(outputOf(3))!.operations.filter(({ client }) => client > 2),
     maintained: Number(outputOf(scenario.steps.length - 1)),
-    warnings: caveats.filter(({ kind }) => kind === 'no-effect').map(({ detail }) => detail),
+    warnings: caveats
+      .filter(({ kind }) => kind === 'no-effect' || kind === 'approximation')
+      .map(({ detail }) => detail),
   };
 }
 

@@ -64,6 +64,28 @@ it(
 );
 
 it(
+  'excuses a member that lags only while a fault can keep the events from it',
+  async () => {
+    const subscriptions = {
+      publish: 'POST http://host1/current/publish/$value',
+      subscribe: { http: 'http://host1/$target/events', value: '.value' },
+      readers: ['resume'],
+    };
+    const to = ['current', 'stuck'];
+    const workload = { name: 'feed', from: 'router', to, calibrate: false, ...SHORT, subscriptions };
+    const outputWith = async (...faults) => {
+      const steps = [{ host1: 'docker run -d --name idle busybox sleep 1d' }, { workload }, ...faults];
+      return (await call(['run', onFeedServer(steps)])).stdout;
+    };
+    expect(await outputWith({ fault: { surge: 'feed', operations: 5 } }, { fault: { kill: 'idle' } })).toMatch(
+      /✗ exactly-once of feed: lost tail: .* on stuck/,
+    );
+    expect(await outputWith({ fault: { loss: '1%' } })).toMatch(/lagged while a fault lasted[^]*✓ exactly-once/);
+  },
+  SLOW_MS,
+);
+
+it(
   'a search varies the readers, and reports each kind of anomaly',
   async () => {
     const file = onFeedServer([httpFeed('drops-repeats'), { wait: '3s' }], {

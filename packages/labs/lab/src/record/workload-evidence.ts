@@ -26,7 +26,8 @@ export interface FaultSpan extends Span {
 export const faultText = ({ rules }: FaultStep): string =>
   rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
 
-export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
+export function faultSpansOf({ roundNs, operations }: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
+  const workEndsAt = operations.reduce((latest, { end, phase }) => (phase ? latest : Math.max(latest, end)), 0);
   const spentAt = new Map(results.flatMap((result) => Object.entries(result.spentAt ?? {})));
   return results.flatMap((result) => {
     const { step, startedAt: from } = result;
@@ -35,6 +36,8 @@ export function faultSpansOf({ roundNs }: ClientHistory, results: readonly StepR
     const until = Math.min(
       endOfFault(result, results),
       Math.max(...step.rules.map(({ id }) => spentAt.get(id) ?? NEVER)),
+      // Added load ends with the clients' work.
+      step.rules.every(({ effect }) => 'workload' in effect) ? workEndsAt : NEVER,
     );
     return [{ text: faultText(step), isBrief, from, until: isBrief ? from + roundNs : until }];
   });
