@@ -9,14 +9,15 @@ import { testImageStore } from '../../support/images/store.js';
 import { FINDINGS } from './findings.js';
 
 const home = temporaryFolder();
-const GALLERY = join(ROOT, 'examples/anomalies');
+const ANOMALIES = join(ROOT, 'examples/anomalies');
 const TIME_MS = 900_000;
 
-const textOf = (name: string): string => readFileSync(join(GALLERY, name), 'utf8');
+const textOf = (name: string): string => readFileSync(join(ANOMALIES, name), 'utf8');
 const safeOptionsOf = (name: string): string[] => /^# Safe: (--var .*)$/m.exec(textOf(`${name}.yaml`))![1]!.split(' ');
 
 it('each file names its source and its safe setting, and the README lists both', () => {
-  expect(readdirSync(GALLERY).sort()).toEqual(['README.md', ...FINDINGS.map(([name]) => `${name}.yaml`), 'released']);
+  const files = ['README.md', 'etcd-lock.yaml', 'released', ...FINDINGS.map(([name]) => `${name}.yaml`)];
+  expect(readdirSync(ANOMALIES).sort()).toEqual(files.sort());
   for (const [name] of FINDINGS) {
     const source = /^# Source: (https:\S+)$/m.exec(textOf(`${name}.yaml`))![1]!;
     const row = textOf('README.md')
@@ -32,7 +33,7 @@ it.each(sample(FINDINGS, ['postgres-write-skew', 'redis-lock-clock']))(
   async (name, image, kind) => {
     const environment = { NETREEL_IMAGE_STORE: await testImageStore(image) };
     const failuresWith = async (options: readonly string[]) => {
-      const words = ['run', join(GALLERY, `${name}.yaml`), '--json', '--var', `image=test/${image}`, ...options];
+      const words = ['run', join(ANOMALIES, `${name}.yaml`), '--json', '--var', `image=test/${image}`, ...options];
       const { checks } = lastObject<Outcome>(await netreel(words, { home, environment }));
       return checks.filter(({ held }) => !held).map(({ detail }) => detail.split(': ')[0]);
     };

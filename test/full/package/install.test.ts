@@ -87,7 +87,7 @@ describe('from a tarball', () => {
 
   /** A copy of an example in the project: its runner finds netreel as an installed package. */
   const example = (name: string): string => {
-    cpSync(join(ROOT, 'examples', name), join(place, name), { recursive: true });
+    cpSync(join(ROOT, 'examples/library', name), join(place, name), { recursive: true });
     return join(place, name);
   };
 

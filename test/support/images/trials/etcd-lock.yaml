@@ -2,5 +2,5 @@
 hosts: 2
 images: real
 steps:
-  - include: ../../../../examples/published-failures/etcd-lock.yaml
+  - include: ../../../../examples/anomalies/etcd-lock.yaml
     with: { image: test/etcd }
