@@ -105,7 +105,7 @@ const runApp = (options = ''): string =>
     const output = await failing(all);
     onServer(`docker rm -f app; ${runApp()}`);
     expectAsInReadme(output, 'server');
-    expect(output).toMatch(/○ app +cache:6379 +CACHE[^]*0 seen working, 2 open only in the copy/);
+    expect(output).toMatch(/○ app +cache:6379 +CACHE[^]*0 seen working, 2 open only in the clone/);
     const connect = 'docker exec app busybox nc -w 2 198.51.100.7 9100 && echo open || echo closed';
     expect(onServer(connect)).toBe('closed\n');
     onServer(/on prod: (ufw .*)/.exec(output)![1]!);

@@ -41,7 +41,7 @@ beforeAll(() => {
 
 it('names them when they are recorded and when they go to a store, and keeps both private', async () => {
   const { status, stderr } = await call('run', scenario, '--store', join(folder, 'store'));
-  expect([status, stderr]).toEqual([0, expect.stringContaining(`the recording holds ${NAMED}`)]);
+  expect([status, stderr]).toEqual([0, expect.stringContaining(`the run holds ${NAMED}`)]);
   expect(stderr).toContain(`--store passes on ${NAMED}`);
   const stored = [join(home, 'runs'), join(folder, 'store')]
     .flatMap((top) => [top, ...readdirSync(top, { recursive: true }).map((name) => join(top, String(name)))])

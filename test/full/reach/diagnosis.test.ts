@@ -55,7 +55,7 @@ describe('a server whose copy works', () => {
     const { text } = ask({
       connections: [toDb('app0'), toDb('app0', { source: 'log', key: undefined, failure: 'refused' })],
     });
-    expect(text).toMatch(/^\? on the server it is refused, but the copy finds no obstacle\n +for +app0 → db:5432/);
+    expect(text).toMatch(/^\? on the server it is refused, but the clone finds no obstacle\n +for +app0 → db:5432/);
   });
 
   it('only warns of a setting that nothing confirms', () => {

@@ -27,11 +27,11 @@ const NEWCOMER = 'docker run -d -p 9090:80 nginx';
 function edited(scenario: string, { text, command }: Pick<TracedFix, 'text' | 'command'>): string {
   const edits: [RegExp, (...parts: string[]) => string][] = [
     [/listen on (\S+)/, (address) => scenario.replace('127.0.0.1:80', address)],
-    [/anew with (.+) in place of (\S+ [^\s,;]+)/, (now, before) => scenario.replace(before, now)],
-    [/anew without (\S+ [^\s,;]+)/, (option) => scenario.replace(option, '')],
-    [/create (\w+) anew with (\S+ [^\s,;]+)/, (name, option) => scenario.replace(`--name ${name}`, `$& ${option}`)],
+    [/recreate .+? with (.+) in place of (\S+ [^\s,;]+)/, (now, before) => scenario.replace(before, now)],
+    [/recreate .+? without (\S+ [^\s,;]+)/, (option) => scenario.replace(option, '')],
+    [/recreate (\w+) with (\S+ [^\s,;]+)/, (name, option) => scenario.replace(`--name ${name}`, `$& ${option}`)],
     [
-      /network (\w+) anew with (-o \S+)/,
+      /recreate the network (\w+) with (-o \S+)/,
       (name, option) => scenario.replace(new RegExp(`(network create.*) ${name}"`), `$1 ${option} ${name}"`),
     ],
     [/set ("mtu": \d+) in \/etc\/docker\/daemon.json/, (key) => `daemon: { ${key} }\n${scenario}`],

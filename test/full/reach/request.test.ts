@@ -64,7 +64,7 @@ describe('a server with proxies', () => {
     ],
     [HOST, sites, /^○[^]*ends at the proxy/],
     ['bad.example.com', sites, /^✗ .*proxy cannot connect to wiki:8080/],
-    ['good.example.com', sites, /^\? .*nothing in the copy blocks the request, if the real DNS/],
+    ['good.example.com', sites, /^\? .*nothing in the clone blocks the request, if the real DNS/],
   ])('follows http://%s with %j', (host, known, expected) => {
     expect(ask('outside', `http://${host}`, known)).toMatch(expected);
   });
@@ -95,7 +95,7 @@ describe('a server with proxies', () => {
     ['wiki:3000', { outcome: 'accepted' }, /^○/],
     ['wiki:3000', { outcome: 'timed-out' }, /^\? .*gets no answer to its handshake/],
     ['wiki:3001', { outcome: 'refused' }, /^✗ [^]*sign +a real attempt .* is refused/],
-    ['wiki:3001', { outcome: 'accepted' }, /^\? .*the server and its copy disagree/],
+    ['wiki:3001', { outcome: 'accepted' }, /^\? .*the server and its clone disagree/],
     ['http://wiki:3000', { scheme: 'http', status: 200 }, /^✓ .*\n +proof +a real GET .* status 200/],
     ['http://wiki:3000', { scheme: 'http', status: 404, bytes: 19 }, /^○/],
     ['http://wiki:3000', { scheme: 'http', status: 301, upgraded: true }, /^○/],
@@ -163,7 +163,7 @@ describe('a server with proxies', () => {
   });
 
   it.each([
-    ['wiki', 'a-redis:6379', 'wiki', /^✗ wiki cannot .*the way is open, but wiki tries 127.0.0.1:6379 instead/],
+    ['wiki', 'a-redis:6379', 'wiki', /^✗ wiki cannot .*the path is open, but wiki tries 127.0.0.1:6379 instead/],
     ['wiki', 'proxy:80', 'wiki', /^○/],
     ['wiki', 'near:80', 'near', /^✗ wiki cannot .*nothing in near listens.*fails to connect to 127.0.0.1:6379/],
   ])('%s to %s, while %s fails at localhost', (from, target, failing, expected) => {
@@ -198,7 +198,7 @@ describe('a server with lost namespaces and resolvers', () => {
   it.each([
     ['host1', 'localhost:3838', /^✗ .*internal, so Docker publishes none[^]*host1 then gets through/],
     ['outside', `${HOST}:8080`, /^✗ .*old network namespace of vpn[^]*docker restart guest/],
-    ['orphan', 'dns', /^✗ .*removed or recreated[^]*create orphan anew/],
+    ['orphan', 'dns', /^✗ .*removed or recreated[^]*recreate orphan/],
     ['api', 'example.org', /^✗ .*internal and leads nowhere/],
     ['filtered', 'example.org', /^\? .*reaches the DNS server 172.18.0.3 in dns/],
     ['hidden', 'example.org', /^✗ .*outside Docker, the subnet of front hides it/],

@@ -66,7 +66,7 @@ it.each([
 ])('clients on %s find what a crash loses long after their work', async (_, keys) => {
   expect(await verdictOf(workload(keys), { wait: '20m' }, CRASH)).toMatchObject({
     failures: LOST,
-    caveats: ['a fault met no operation: container db killed, restored at the end, at T'],
+    caveats: ['no client operation ran during this fault: container db killed, restored at the end, at T'],
   });
 });
 

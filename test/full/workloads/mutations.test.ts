@@ -62,7 +62,7 @@ describe('the store without harm passes', () => {
     const verdict = await verdictOf(trial);
     expect(verdict).toMatchObject({ isHeld: true, targets: ADDRESSES.slice(0, trial.ending.isEndless ? 2 : 3) });
     expect(verdict.detail).toMatch(/^[1-9]\d* acknowledged .*; the answers through .* agreed for 3\ds$/);
-    expect(verdict.caveats.filter((each) => !each.startsWith('a fault met no operation: '))).toEqual(
+    expect(verdict.caveats.filter((each) => !each.startsWith('no client operation ran during this fault: '))).toEqual(
       caveats.map((each) => expect.stringContaining(each) as string),
     );
   });

@@ -55,6 +55,6 @@ export function silentTargetsOf({ operations }: ClientHistory): string[] {
     ({ phase, outcome, reason }) => phase === 'final' && outcome !== 'ok' && reason !== DECLINED,
   );
   return [...new Map(silent.map(({ target = 'the server', reason }) => [target, reason!]))].map(
-    ([target, reason]) => `${target} did not answer the final reads, so its copy is unknown: ${reason}`,
+    ([target, reason]) => `${target} did not answer the final reads, so the state of its replica is unknown: ${reason}`,
   );
 }

@@ -165,7 +165,7 @@ explore: { kinds: [kill], ${explore} }`;
   it('is late, and no finding', async () => {
     const search = await searched(text(''), 2);
     expect(search.findings).toEqual([]);
-    expect(search.lateLines()).toEqual([expect.stringMatching(/in 2 runs it held only after 2m more/)]);
+    expect(search.lateLines()).toEqual([expect.stringMatching(/in 2 runs it passed only after 2m more/)]);
   });
 
   it('is a finding where the quiet time is stated', async () => {

@@ -34,7 +34,7 @@ export function findingLines(finding: Finding): string[] {
         : []),
     ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),
     ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
-    ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
+    ...(recoveredAt === undefined ? [] : [`  temporary: the check passes again at ${formatTime(recoveredAt)}`]),
     steps.length > 0
       ? `  found in run ${run}${shrunk}:`
       : `  it needs no fault${trial.meanwhile.length > 0 ? `, only the random numbers of run ${run}` : ''}`,

@@ -96,10 +96,10 @@ export class Search {
     return this.triage.unexplained;
   }
 
-  /** Tells of the final checks that held only after a longer wait. */
+  /** Tells of the final checks that passed only after a longer wait. */
   lateLines(): string[] {
     const { late, graceNs } = this.triage;
-    return [...late].map(([check, runs]) => `${check}: in ${runs} ${runs === 1 ? 'run' : 'runs'} it held only after ${
+    return [...late].map(([check, runs]) => `${check}: in ${runs} ${runs === 1 ? 'run' : 'runs'} it passed only after ${
       writeDuration(graceNs)} more; with explore.quiet that is a finding`);
   }
 

@@ -139,7 +139,7 @@ function migration({ node, version, chain }: UserChain, scene: Scene, cells: rea
       : '';
     return commandFix(scene, node, `give the rules a table of nftables, in which answers pass${remark}`, line, keep);
   }
-  const advice = 'write the rules anew in a forward chain of your own table of nftables';
+  const advice = 'rewrite the rules in a forward chain of your own table of nftables';
   const drops = cells
     .filter(({ from }) => from === 'outside')
     .flatMap((cell) => dropFix(scene, cell).command?.line ?? []);

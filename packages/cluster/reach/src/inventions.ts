@@ -89,5 +89,5 @@ export function withUnseenWayIn(
     return cause;
   const text = `${host} routes ${sender.name} through ${link.name}, and the clone has not seen what lies behind it`;
   const isTelling = !cause.isUnknown && !scene.isRouter(loss.node);
-  return notCloned([host, link.name], isTelling ? `${text}; if the client comes another way, ${cause.text}` : text);
+  return notCloned([host, link.name], isTelling ? `${text}; if the client comes by another path, ${cause.text}` : text);
 }

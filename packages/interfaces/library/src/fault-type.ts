@@ -107,7 +107,7 @@ export interface Fault {
   readonly distribution?: 'uniform' | 'normal' | 'pareto' | 'paretonormal';
   /** With jitter: correlation between consecutive delays. */
   readonly correlation?: Share;
-  /** With duplicate: delay of the copy (default: none). */
+  /** With duplicate: delay of the second packet (default: none). */
   readonly after?: Duration;
   /** With bandwidth: queue length in messages (default: 1000). */
   readonly queue?: number;

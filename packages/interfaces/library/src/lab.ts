@@ -211,7 +211,7 @@ export class Lab implements AsyncDisposable {
     if (typeof parsed === 'string') throw new UserError(EXIT.wrong, `the target is not valid: ${parsed}`);
     const at = this.driver.operator.until;
     const recorded = await this.recording.open();
-    if (recorded === undefined) throw new UserError(EXIT.wrong, 'a lab of explore keeps no recording to trace in');
+    if (recorded === undefined) throw new UserError(EXIT.wrong, 'a lab of explore keeps no run to trace in');
     return inMilliseconds(await traceAt(recorded.seeker, at, from, parsed));
   }
 

@@ -48,7 +48,7 @@ export interface Way {
   readonly otherPaths?: number;
   /** One way, without queues and faults; of a trace, the mean. */
   readonly delaySeconds: number;
-  /** The lowest on the way. */
+  /** The lowest on the path. */
   readonly bitsPerSecond?: number;
   readonly lossPercent: number;
   /** What arrived. */

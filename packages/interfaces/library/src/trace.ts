@@ -66,7 +66,7 @@ export interface TraceFix {
   readonly command?: { readonly host: string; readonly line: string };
   /** The same change in a Compose file. */
   readonly compose?: string | undefined;
-  /** The state of a copy of the lab with this fix, and the next obstacle; null if no copy could try it. */
+  /** The state in a trial of this fix, and the next obstacle; null if no trial was possible. */
   readonly tried: { readonly state: TraceState; readonly next: Trace['cause'] } | null;
   /** How many other fixes must come first. */
   readonly after: number;

@@ -144,7 +144,7 @@ export interface WorkloadOptions {
   readonly timeout?: Duration;
   /** How long the first and the final reads are retried: 30 seconds by default. */
   readonly recover?: Duration;
-  /** How long all copies must stay the same in the end: 30 seconds by default. */
+  /** How long all replicas must stay the same in the end: 30 seconds by default. */
   readonly settle?: Duration;
   /** HTTP statuses, texts or `'/expressions/'` in answers and exceptions, which mean that nothing was done. */
   readonly failed?: string | number | readonly (string | number)[];

@@ -87,7 +87,7 @@ export const clientsKeys = {
   recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
   settle: duration
     .optional()
-    .describe('How long all copies must stay the same after the last step and the last fault (default: 30s)'),
+    .describe('How long all replicas must stay the same after the last step and the last fault (default: 30s)'),
 };
 
 type Written = z.output<z.ZodObject<typeof clientsKeys>>

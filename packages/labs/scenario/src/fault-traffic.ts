@@ -116,7 +116,7 @@ export const TRAFFIC_FAULTS = {
     description: 'Deliver this percentage of messages twice',
     value: share,
     example: '5%',
-    ownParameters: { after: faultDuration.describe('With duplicate: delay of the copy (default: none)') },
+    ownParameters: { after: faultDuration.describe('With duplicate: delay of the second packet (default: none)') },
     rules: (chancePpm, { after = 0 }) => [{ effect: { kind: 'duplicate', delayNs: after }, chancePpm }],
     drawn: [
       {

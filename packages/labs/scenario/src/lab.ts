@@ -110,7 +110,7 @@ class Topology {
     const router = this.node('router', 'router', plan.gatewayOf(first),
       others.map((subnet, place) => interfaceOf(`eth${place + 1}`, plan.gatewayOf(subnet), subnet)));
     const coordinator = shape.coordinator
-      ? [this.node('overlay', 'overlay', plan.assignLowest(['hosts'], first, 'the coordinator'), [])] : [];
+      ? [this.node('overlay', 'overlay', plan.assignLowest(['hosts'], first, 'the overlay service'), [])] : [];
     const { latency, bandwidth, mtu } = shape.underlay;
     const sites = new SiteReader(this.source, shape, hosts, plan.subnets).read();
     const nodes = [router, ...coordinator, ...hosts, ...this.outsideHost(first)];

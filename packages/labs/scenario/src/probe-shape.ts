@@ -8,7 +8,7 @@ const attemptShape = z.strictObject({
   from: word.describe('The sender'),
   target: word.describe('Such as `db:5432`'),
   scheme: z.enum(['http', 'https']).optional().describe('Of a GET'),
-  addresses: z.array(word).default([]).describe('Those of the name, which the copy uses too'),
+  addresses: z.array(word).default([]).describe('Those of the name, which the clone uses too'),
   assumed: flag.optional().describe('The name was not looked up'),
   outcome: z.enum(ATTEMPT_OUTCOMES).describe('How it ended'),
   status: z.number().int().optional().describe('Of HTTP'),

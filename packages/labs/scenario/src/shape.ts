@@ -179,7 +179,7 @@ export const scenarioShape = z.strictObject({
   drill: drillShape.optional().describe('Settings of netreel drill'),
   always: z.array(z.unknown()).default([]),
   eventually: finalCheck.transform((name) => [name]).or(z.array(finalCheck).min(1)).default([])
-    .describe('Checks that must hold at the end of the run'),
+    .describe('Checks that must pass at the end of the run'),
   availability: availabilityShape.transform((one) => [one]).or(z.array(availabilityShape)).default([])
     .describe('Required success rate and latency of workloads'),
   measure: measuresShape.optional().describe('Figures that the run reports, by name'),

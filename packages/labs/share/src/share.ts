@@ -163,7 +163,7 @@ function shareFolders(sharer: Sharer, wanted: readonly PlacedFolder[]): readonly
   const folders = readFolders(sharer, wanted);
   const secrets = describeSecretFiles(folders);
   if (secrets !== undefined) {
-    sharer.notice(`the recording holds ${secrets}; keep it private, or list what no program needs in ${IGNORE_FILE}`);
+    sharer.notice(`the run holds ${secrets}; keep it private, or list what no program needs in ${IGNORE_FILE}`);
   }
   return folders;
 }

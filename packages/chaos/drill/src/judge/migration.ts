@@ -27,7 +27,7 @@ export const CAUTIONS = {
     + '`CONFIG SET appendonly yes`.',
   hostname: 'Under another host name the server begins an empty data folder. Keep the name that its container has now.',
   network:
-    'A network gets other addresses only if it is created anew. Stop the project and remove the network, '
+    'A network gets other addresses only if it is recreated. Stop the project and remove the network, '
     + 'but do without '
     + '`docker compose down`, after which anonymous volumes start empty.',
   address: 'The server gets another address, which its running clients do not follow. Restart them afterwards.',

@@ -28,8 +28,8 @@ export const rule: Rule = {
       + "other ports too if the host's FORWARD policy was ACCEPT. Docker 28 drops these packets, so the "
       + 'client times out and the container logs nothing.',
     remedy:
-      "Publish the port, and let the client use the host's address. To keep the route instead, create the "
-      + 'network anew with the option `com.docker.network.bridge.gateway_mode_ipv4: nat-unprotected`, which '
+      "Publish the port, and let the client use the host's address. To keep the route instead, recreate the "
+      + 'network with the option `com.docker.network.bridge.gateway_mode_ipv4: nat-unprotected`, which '
       + 'needs Docker 28 and opens every port of its containers.',
     caution: `${CAUTION} With Docker's nftables backend, a forward chain in a table of your own does that instead.`,
   },

@@ -15,7 +15,7 @@ export const rule: Rule = {
   docs: {
     summary: 'A system has replicated servers, and still stops working without one container.',
     why:
-      'A group protects only what is replicated in it. A queue or a stream may have one copy, a '
+      'A group protects only what is replicated in it. A queue or a stream may have one replica, a '
       + 'client may know one member, and the members may all need one coordinator.',
     remedy:
       'Give queues and streams three replicas, and clients all members. Replicate what the '

@@ -65,7 +65,7 @@ export class DataChoice {
     if (!isTelling || Object.keys(this.project.layout.writable).length === 0) return once();
     const runs = new Map<object, string[]>();
     const tryWith: Try<T> = async (chosen) => {
-      if (runs.size > 0) this.context.progress?.(`Starting it anew, with ${this.namesOf(chosen) || 'nothing'} empty`);
+      if (runs.size > 0) this.context.progress?.(`Starting it again, with ${this.namesOf(chosen) || 'nothing'} empty`);
       this.attemptsLeft--;
       const own: string[] = [];
       runs.set(own, own);
@@ -122,14 +122,14 @@ export class DataChoice {
       ...(lines.length > 0
         ? [
             [
-              'Your data stays out of labs and recordings. These begin empty, by the key data in netreel.yaml:',
+              'Your data stays out of labs and runs. These begin empty, by the key data in netreel.yaml:',
               ...lines,
             ].join('\n'),
           ]
         : []),
       ...(shared.length > 0
         ? [
-            `These bind mounts are copied into labs and recordings, as code or settings: ${shared.join(', ')}. `
+            `These bind mounts are copied into labs and runs, as code or settings: ${shared.join(', ')}. `
               + 'If one holds data, list it under the key data in netreel.yaml',
           ]
         : []),

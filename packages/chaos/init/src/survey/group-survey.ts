@@ -29,7 +29,7 @@ export async function surveyWithGroups(
     },
   });
   if (found.length === 0) return { ...withTraffic(first, [], notes), project: usual.project };
-  context.progress?.(`Starting it anew, with clients for the members ${found.map(namesOf).join(' and ')}`);
+  context.progress?.(`Starting it again, with clients for the members ${found.map(namesOf).join(' and ')}`);
   let wanted = found.map((group): WantedGroup => ({ ...group, isInside: !canPublish(group) }));
   for (;;) {
     const { plan, groups } = planGroups(usual, wanted);

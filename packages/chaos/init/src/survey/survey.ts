@@ -110,7 +110,7 @@ async function proveAnew(
       if (copied !== undefined) return { ...copied, stubs };
     }
     plan.interruption?.signal.throwIfAborted();
-    context.progress?.(`Starting it anew, ${reason}`);
+    context.progress?.(`Starting it again, ${reason}`);
     const ran = await start(context, plan, placeholdersFor(stubs.names), candidates, (view, meter) =>
       prove(view, meter, plan, explored, candidates),
     );

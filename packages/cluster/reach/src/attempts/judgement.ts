@@ -106,7 +106,7 @@ const disagreement = (text: string, cause: Explanation): Pick<Followed, 'state' 
   state: 'unknown',
   cause: {
     id: 'disagreement',
-    text: `the server and its copy disagree: ${text}, but in the copy ${cause.text}`,
+    text: `the server and its clone disagree: ${text}, but in the clone ${cause.text}`,
     fixes: [],
     isUnknown: true,
   },

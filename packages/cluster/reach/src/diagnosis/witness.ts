@@ -112,7 +112,7 @@ function ofFailure({ state, cause }: Copied, known: readonly KnownConnection[]):
   const failure = known.find((each) => each.failure)?.failure;
   if (failure === undefined) return undefined;
   if (state === 'closed' || state === 'partial') return {};
-  const rest = cause ? `and ${cause.text}` : 'but the copy finds no obstacle';
+  const rest = cause ? `and ${cause.text}` : 'but the clone finds no obstacle';
   const text = `on the server it ${FAILURES[failure]}, ${rest}`;
   const subject = cause ? cause.subject && [failure, ...cause.subject] : [failure];
   return { state: 'unknown', cause: { id: cause?.id ?? 'unexplained', subject, text, fixes: [], isUnknown: true } };

@@ -38,7 +38,7 @@ function plainCause(loss: Loss, scene: Scene): Explanation {
   const { node, reason, by, isReply } = loss;
   const link = scene.link(loss, loss.device);
   const place = link === undefined ? scene.nameOf(loss) : scene.linkName(node, link);
-  const sentence = `${isReply ? 'on the way back, ' : ''}${place} ${LOSS_REASONS[reason].sentence}`;
+  const sentence = `${isReply ? 'on the return path, ' : ''}${place} ${LOSS_REASONS[reason].sentence}`;
   return {
     id: reason,
     text: by === undefined ? sentence : `${sentence}: ${scene.withNames(node, by.text)}`,
@@ -50,7 +50,7 @@ export function explainLookup(lookup: FailedLookup, scene: Scene): Explanation {
   const found = lookupCause(lookup, scene);
   if (found !== undefined) return found;
   const { name, failure, loss } = lookup;
-  const sentence = `${name} ${LOOKUP_SENTENCES[failure]}`;
+  const sentence = LOOKUP_SENTENCES[failure](name);
   const cause = loss && explainLoss(loss, scene);
   if (unseenBy(scene.fold.lab).length > 0 && (cause === undefined ? failure !== 'no-address' : cause.isUnknown)) {
     return notCloned(

@@ -22,7 +22,7 @@ export const CAUSE_IDS = {
     sentence: 'Answers between containers of one bridge skip NAT, as `bridge-nf-call-iptables` is 0.',
   },
   'default-bridge': { sentence: 'The containers share only the default bridge, which has no names.' },
-  'disagreement': { sentence: 'Unknown: a real attempt gets through, and the copy does not let it.' },
+  'disagreement': { sentence: 'Unknown: a real attempt gets through, but not in the clone.' },
   'docker-rules-missing': {
     sentence: "Docker's tables of nftables were removed, or its rules of iptables while the policy of FORWARD drops.",
     isDamage: true,
@@ -80,7 +80,7 @@ export const CAUSE_IDS = {
   'no-nat-loopback': { sentence: 'A host uses a forward of its own site.' },
   'no-network': { sentence: 'The client is on no network.' },
   'no-port-forward': { sentence: "A site's NAT has neither a forward nor a flow for the port." },
-  'no-public-address': { sentence: 'The sender has no way out of its site.' },
+  'no-public-address': { sentence: 'The sender has no path out of its site.' },
   'no-such-address': { sentence: 'No machine or running container has the address.', isLookupDamage: true },
   'no-task': { sentence: 'A service has no running task. If a node is down, a trace probes port 2377 from there.' },
   'not-cloned': { sentence: 'Unknown: a clone has not seen what decides.', isBeyondLab: true },
@@ -118,7 +118,7 @@ export const CAUSE_IDS = {
   'route-localnet': { sentence: 'A NAT rule leads to the loopback, and `route_localnet` is 0.' },
   'security-group': { sentence: "No entry of a site's `allow` matches." },
   'separate-networks': { sentence: 'Client and server share no network.', isLookupDamage: true },
-  'server-sign': { sentence: 'The real server shows a sign of trouble, for which its copy has no cause.' },
+  'server-sign': { sentence: 'The real server shows a sign of trouble, for which its clone has no cause.' },
   'shared-name': { sentence: 'A warning: containers of several Compose projects have the name.' },
   'stale-conntrack': { sentence: "The sender's UDP flow to a published port still goes to an earlier container." },
   'stale-gossip': {
@@ -146,7 +146,7 @@ export const CAUSE_IDS = {
     sentence:
       'Two VXLAN devices of your own differ in their id or port. An overlay has different VXLAN ids on two hosts.',
   },
-  'unexplained': { sentence: 'Unknown: the server shows a failure, and its copy does not.' },
+  'unexplained': { sentence: 'Unknown: the server shows a failure, and its clone does not.' },
   'unknown-name': { sentence: 'No container, service or alias has the name.' },
   'unknown-rule': { sentence: 'Unknown: a firewall rule that is not simulated may decide.' },
   'unplugged': { sentence: "A container's interface is gone, or is no port of its network's bridge.", isDamage: true },

@@ -85,9 +85,8 @@ export const LOSS_REASONS: Readonly<Record<Loss['reason'], LossReason>> = {
   'unanswered': certain('accepts the connection, and never answers'),
 };
 
-/** Each follows the name that was looked up. */
-export const LOOKUP_SENTENCES: Readonly<Record<FailedLookup['failure'], string>> = {
-  'not-found': 'is the name of no container, service or alias',
-  'no-address': 'exists, but has no address',
-  'try-again': 'cannot be looked up, because no DNS server answers',
+export const LOOKUP_SENTENCES: Readonly<Record<FailedLookup['failure'], (name: string) => string>> = {
+  'not-found': (name) => `no container, service or alias is named ${name}`,
+  'no-address': (name) => `${name} exists, but has no address`,
+  'try-again': (name) => `${name} cannot be looked up, because no DNS server answers`,
 };

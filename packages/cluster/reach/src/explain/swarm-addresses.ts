@@ -32,5 +32,5 @@ export function rejoinFix(scene: Scene, node: number, how: string): Fix {
   }
   return managers.length > 1
     ? { text: `demote ${name}, let it leave the swarm, which stops its tasks, and join ${how}` }
-    : { text: `create the swarm anew on ${name} ${how}; its services, configs and secrets must then be created again` };
+    : { text: `recreate the swarm on ${name} ${how}; its services, configs and secrets must then be created again` };
 }

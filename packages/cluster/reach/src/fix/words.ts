@@ -202,7 +202,7 @@ function optionWords(
   const options = plus ? `with ${plus}${minus && ` in place of ${minus}`}` : `without ${minus!}`;
   const service = serviceOf(owner);
   return {
-    text: `${service === undefined ? `create ${owner.name} anew` : `deploy the service ${service}`} ${options}`,
+    text: `${service === undefined ? `recreate ${owner.name}` : `deploy the service ${service}`} ${options}`,
     compose: composeText(serviceEntry(owner, minus ? { key, tag: '!override', value: after } : { key, value: added })),
     keep: keepInStack(owner),
   };
@@ -212,7 +212,7 @@ function mtuWords(scene: Scene, { node, network, mtu }: ChangeOf<'mtu'>): Words 
   const host = scene.nodeName(node);
   if (network === 'bridge')
     return { text: `set "mtu": ${mtu} in /etc/docker/daemon.json on ${host}, and restart Docker` };
-  const text = `create the network ${network} anew with -o ${MTU_OPTION}=${mtu}`;
+  const text = `recreate the network ${network} with -o ${MTU_OPTION}=${mtu}`;
   if (network === GATEWAY_BRIDGE) {
     return {
       text: `${text} beside its other options, on ${host}; it leads out of all overlays, whose containers must stop`,

@@ -29,7 +29,7 @@ export function proxyVariableOf({ name: sender, container }: Resident, target: T
   )
     return undefined;
   const proxy = readTarget(valueOf(name).includes('://') ? valueOf(name) : `http://${valueOf(name)}`);
-  const exemption = { text: `add ${target.host} to both no_proxy and NO_PROXY of ${sender}, and create it anew` };
+  const exemption = { text: `add ${target.host} to both no_proxy and NO_PROXY of ${sender}, and recreate it` };
   return typeof proxy === 'string' ? undefined : { name, proxy, exemption };
 }
 

@@ -73,17 +73,12 @@ export class Query {
     const servers = this.isClone || failure === 'try-again' ? this.servers() : undefined;
     const progress = servers && this.ask(servers);
     if (this.isOnlyForDocker(name) && !near.includes(name.toLowerCase()) && !progress?.endsInContainer) {
-      return {
-        id: 'unknown-name',
-        subject: [name],
-        text: `${name} ${LOOKUP_SENTENCES['not-found']}${hint}`,
-        fixes: [],
-      };
+      return { id: 'unknown-name', subject: [name], text: `${LOOKUP_SENTENCES['not-found'](name)}${hint}`, fixes: [] };
     }
     if (progress === undefined) return (servers && this.withoutServer()) ?? { ...plain, text: plain.text + hint };
     const { obstacle, text } = progress;
     if (obstacle !== undefined) {
-      const sentence = `${name} ${LOOKUP_SENTENCES['try-again']}: ${obstacle.text}; the query ${text}`;
+      const sentence = `${LOOKUP_SENTENCES['try-again'](name)}: ${obstacle.text}; the query ${text}`;
       return this.withoutServer() ?? { ...obstacle, text: sentence, fixes: obstacle.fixes.flatMap(forQuery) };
     }
     const sentence =
@@ -207,7 +202,7 @@ export class Query {
     return {
       ...obstacle,
       text: `${obstacle.text}; if the DNS server is a machine outside Docker, the subnet of ${name} hides it`,
-      fixes: [{ text: `if it is, create ${name} anew with a --subnet that nothing else uses` }, ...obstacle.fixes],
+      fixes: [{ text: `if it is, recreate ${name} with a --subnet that nothing else uses` }, ...obstacle.fixes],
     };
   }
 

@@ -108,7 +108,7 @@ export class Request {
     );
     if (target === undefined || serversOf(direct).some((each) => isSamePlace(each, direct.sender))) return undefined;
     const leg = this.connect(direct.from, target);
-    const text = `the way is open, but ${direct.from} tries ${formatTarget(target)} instead`;
+    const text = `the path is open, but ${direct.from} tries ${formatTarget(target)} instead`;
     return leg.cause && { ...outcomeOf(leg), cause: { ...leg.cause, text: `${text}: ${leg.cause.text}` } };
   }
 
@@ -123,7 +123,7 @@ export class Request {
     if (leg.cause === undefined || (leg.ownCause === undefined && serversOf(leg).length > 0))
       return void this.legs.pop();
     const text =
-      `the way is open, but ${direct.from} fails at ${formatTarget(target)}, `
+      `the path is open, but ${direct.from} fails at ${formatTarget(target)}, `
       + `which it may take for ${direct.target.host}: ${leg.cause.text}`;
     const restart = {
       text: direct.resolvedBy
@@ -148,7 +148,7 @@ export class Request {
     const leg = this.connect(direct.from, WAY_OUT);
     this.legs.pop();
     if (!isDamaged(leg)) return undefined;
-    const lack = branches.length === 0 ? 'not known' : 'beyond the copy';
+    const lack = branches.length === 0 ? 'not known' : 'beyond the clone';
     this.caveats.push(`the address of ${direct.target.host} is ${lack}, so ${WAY_OUT.host} stands for it`);
     this.legs[0] = { ...leg, signs: direct.signs.map(({ causes: _causes, ...sign }) => sign) };
     return outcomeOf(leg);
@@ -177,7 +177,7 @@ export class Request {
       ? sender
       : this.legs.flatMap(serversOf).find((each) => troubleOf(each)?.kind === 'unhealthy' && each.name !== sender.name);
     return unwell
-      ? unknown(outcome.leg, 'server-sign', `the way is open, but ${troubleText(unwell.name, troubleOf(unwell)!)}`)
+      ? unknown(outcome.leg, 'server-sign', `the path is open, but ${troubleText(unwell.name, troubleOf(unwell)!)}`)
       : outcome;
   }
 
@@ -275,7 +275,7 @@ export class Request {
     return unknown(
       outcome.leg,
       direct.cause!.id,
-      `nothing in the copy blocks the request, if the real DNS leads ${target.host} to ${host}`,
+      `nothing in the clone blocks the request, if the real DNS leads ${target.host} to ${host}`,
     );
   }
 

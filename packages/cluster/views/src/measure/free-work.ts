@@ -94,7 +94,7 @@ const sumOf = (pieces: readonly { readonly ns: number }[]): number => pieces.red
 export const unwatchedCaveats = (figures: readonly Figure[]): readonly CaveatGroup[] =>
   mergeCaveats(
     figures.map(({ name }) =>
-      approximation('a recording does not show whether computing that took no time changes a figure', name),
+      approximation('a stored run does not show whether computing that took no time changes a figure', name),
     ),
   );
 

@@ -43,7 +43,7 @@ export async function debugCommand(context: CommandContext, reference: string, o
           isDifferent = true;
           notice(
             `from ${formatTime(moment)} on this is no longer the recorded run, because the debugger changed it; `
-              + 'the recording stays as it is',
+              + 'the stored run stays as it is',
           );
         },
       },

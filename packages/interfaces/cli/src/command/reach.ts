@@ -153,7 +153,7 @@ function refuseOtherBuild(error: unknown): never {
   const { run } = other.manifest;
   throw new UserError(
     EXIT.missing,
-    `different builds recorded the two runs; \`${netreelLine('rerun', run)}\` records ${run} anew with this one`,
+    `different builds recorded the two runs; \`${netreelLine('rerun', run)}\` records ${run} again with this one`,
   );
 }
 

@@ -1,4 +1,4 @@
-// netreel replay: a recorded run, or one that is being recorded, told line by line. netreel tail: the same as JSON.
+// netreel log: a recorded run, or one that is being recorded, told line by line. netreel tail: the same as JSON.
 
 import { historyCodec, recordToJson } from '@netreel/protocol';
 import { wallClock } from '@netreel/runtime';

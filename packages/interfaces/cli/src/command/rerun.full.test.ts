@@ -58,7 +58,7 @@ it('diff names the checks, commands and containers that came out differently', a
   const forked = await fork(run, ['fault: { loss: 100% }', 'host1: docker run -d --name late busybox true']);
   const { text } = await home.run((context) => diffCommand(context, run, forked.run, {}));
   const told = text.slice(text.indexOf('what came out differently'));
-  expect(told).toContain('verdict: held → failed');
+  expect(told).toContain('verdict: passed → failed');
   expect(told).toMatch(/host1: docker exec box ping .*\n +exit 0 → exit 1\n +output, line 2: "64 bytes .*" → ""/);
   expect(told).toMatch(/host1: docker run -d --name late busybox true: only in the second run/);
   expect(told).toContain('host1: container late: (none) → exited (0)');

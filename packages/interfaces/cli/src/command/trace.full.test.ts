@@ -56,7 +56,7 @@ it('answers for an earlier moment', async () => {
   const { text, status } = await trace('app', 'db:5432', { at: '5s' });
   expect([status, text]).toEqual([
     0,
-    expect.stringMatching(/^✓.*same way.*sees the client as 172\.18\.0\.3.*MTU is 1500/s),
+    expect.stringMatching(/^✓.*same path.*sees the client as 172\.18\.0\.3.*MTU is 1500/s),
   ]);
   expect(JSON.parse((await trace('app', 'db:5432', { at: '15s', json: true })).text)).toMatchObject({
     state: 'closed',

@@ -46,7 +46,7 @@ export function trySteps(
       },
       { from: before, at, add: [...steps, SETTLE], alone: true },
     ).catch(blameTry);
-    if (failures.length > 0) throw new UserError(EXIT.wrong, `--try failed in the copy: ${failures[0]}`);
+    if (failures.length > 0) throw new UserError(EXIT.wrong, `--try failed in the trial: ${failures[0]}`);
     const old = (await copiedTables((await openRun(paths, journal, before)).seeker, at)).tables();
     const residents = residentsOf(old);
     const machines = residents.filter(({ kind }) => kind !== 'container').map(({ name }) => name);

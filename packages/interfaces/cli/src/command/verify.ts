@@ -85,5 +85,5 @@ function causeLines(manifest: RunManifest, { program }: Difference): string[] {
   const { node, packages } = environmentChanges(manifest);
   const changes = [...machineChanges(manifest), ...node, ...packages];
   return [...lines, changes.length > 0 ? `the likely cause is a version that programs can see: ${changes.join('; ')}`
-    : 'the build and Node.js are those of the recording: the program depends on something else of this machine'];
+    : 'the build and Node.js are those of the run: the program depends on something else of this machine'];
 }

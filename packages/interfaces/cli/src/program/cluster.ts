@@ -14,7 +14,7 @@ const SERVICES = {
   'conductor':
     'drive the prepared run NETREEL_RUN to its verdict, or a live lab until it is down; exits 1 if a check failed',
   'host-agent': 'execute the hosts NETREEL_NODES of the run NETREEL_RUN',
-  'overlay': 'execute the overlay coordinator and the router of the run NETREEL_RUN',
+  'overlay': 'execute the overlay service and the router of the run NETREEL_RUN',
 };
 
 export function addCluster(program: Command, context: CommandContext): void {

@@ -5,7 +5,7 @@ import { netreelLine } from '@netreel/lab';
 import { addCommand, subcommand } from './traits.js';
 
 /** The commands of `--help`. They also lead their groups in `help --all`. */
-const MAIN = 'run up env docker fault down explore init drill doctor record replay at verify console trace reach';
+const MAIN = 'run up env docker fault down explore init drill doctor record log at verify console trace reach';
 
 /** The headings of `drill --help`. Several modules declare these options. */
 const DRILL_OPTIONS: Readonly<Record<string, readonly string[]>> = {

@@ -93,7 +93,7 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .action(async (options: { json?: boolean } & NamedLab) =>
       (await import('../command/status.js')).statusCommand(forLab(context, options), options));
   addCommand(program, 'down', 'experiment', { finishes: true })
-    .description('stop the live lab and keep its recording')
+    .description('stop the live lab and keep its run')
     .addOption(labName())
     .action(async (options: NamedLab) =>
       (await import('../command/up.js')).downCommand(forLab(context, options)));

@@ -26,7 +26,7 @@ it.each(['--help', 'help'])('%s lists the main commands, and leads to the others
   const { text, isError } = await call(word);
   expect(isError).toBe(false);
   expect(listedIn(text).join(' ')).toBe(
-    'at console docker doctor down drill env explore fault init reach record replay run trace up verify',
+    'at console docker doctor down drill env explore fault init log reach record run trace up verify',
   );
   expect(text).toContain('help --all');
 });

@@ -139,8 +139,8 @@ function addReach(program: Command, context: CommandContext): void {
 
 /** What happened, and why. */
 function addStories(program: Command, context: CommandContext): void {
-  addCommand(program, 'replay', 'replay')
-    .alias('log').argument('<run>')
+  addCommand(program, 'log', 'replay')
+    .alias('replay').argument('<run>')
     .description('print the timeline of a run, also while it is being recorded')
     .addOption(redis())
     .option('--from <moment>', 'start at this virtual time')

@@ -59,7 +59,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
 
 /** The options by which trace and reach ask about real hosts, and try a change. */
 export function withServerOptions(command: Command): Command {
-  const tried = new Option('--try <step>', "first run a step in a copy, as in '[HOST:] ufw enable' (repeatable)")
+  const tried = new Option('--try <step>', "first run a step as a trial, as in '[HOST:] ufw enable' (repeatable)")
     .argParser(repeated)
     .conflicts(['from', 'to', 'port', 'all', 'anonymous']);
   const docker = new Option('--docker <url...>', `ask a new clone of these ${URLS}`).conflicts(OF_RUNS);

@@ -27,5 +27,5 @@ export function ageCaveats({ clone }: LabSpec, isNew: boolean, nowMs = Date.now(
   if (isNew && minutes < 5) return [];
   const [unit, size] = UNITS.find(([, each]) => minutes >= each) ?? ['second', 1 / 60];
   const age = new Intl.RelativeTimeFormat('en').format(-Math.floor(minutes / size), unit);
-  return [`this answer is from a clone that was read ${age}, at ${clone.readAt}; --server NAME reads anew`];
+  return [`this answer is from a clone that was read ${age}, at ${clone.readAt}; --server NAME reads the server again`];
 }

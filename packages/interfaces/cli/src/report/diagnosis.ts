@@ -109,7 +109,7 @@ function summaryOf({ connections, findings }: Diagnosis, isReal: boolean, isCut:
     ? `${working} of ${working + count('broken')} connections work`
     : `Connections: ${working} working, ${failing}`;
   const counts = isReal
-    ? `Connections: ${working} seen working, ${unconfirmed} open only in the copy, ${failing}`
+    ? `Connections: ${working} seen working, ${unconfirmed} open only in the clone, ${failing}`
     : ofLab;
   const others = findings.filter(({ connections: own }) => own.length === 0).length;
   return `${counts}${others === 0 ? '' : `; containers in trouble: ${others}`}${isCut ? '; --all lists them' : ''}`;

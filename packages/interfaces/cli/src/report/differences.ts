@@ -84,8 +84,8 @@ async function checksOf({ journal, run }: ComparedRun): Promise<Map<string, stri
   const summary = await journal.summary(run);
   if (!isOutcome(summary)) return new Map([['verdict', 'unfinished']]);
   return new Map([
-    ['verdict', summary.verdict],
-    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'held' : `failed (${detail})`] as const),
+    ['verdict', summary.verdict === 'held' ? 'passed' : 'failed'],
+    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'passed' : `failed (${detail})`] as const),
   ]);
 }
 

@@ -7,7 +7,7 @@ import { timeOfDay } from './time-of-day.js';
 
 export type Row = readonly [label: string, text: string];
 
-const UNTRIED = 'no, a copy of the lab cannot try this';
+const UNTRIED = 'no, a trial cannot make this change';
 const BRANCHES_SHOWN = 4;
 const CONNECTIONS_SHOWN = 4;
 const SIGNS_SHOWN = 3;
@@ -31,7 +31,7 @@ export function traceText(trace: Trace, beganMs?: number): string {
       ? [['more', `${path.length - shown.length} further paths, which --json has`] as const]
       : []),
     ...trace.onward.flatMap(({ from, target, state, verdict, path: branches }): Row[] => [
-      ['then', `${from} → ${target}: ${state}${verdict === 'unconfirmed' ? ' in the copy' : ''}`],
+      ['then', `${from} → ${target}: ${state}${verdict === 'unconfirmed' ? ' in the clone' : ''}`],
       ...branches
         .filter((branch) => branch.state !== 'open')
         .slice(0, 1)
@@ -81,7 +81,7 @@ function headline({ from, target, protocol, state, verdict, cause, path, onward 
     case 'open':
       return verdict === 'working'
         ? `✓ ${from} can ${verb} ${target}`
-        : `○ nothing in the copy blocks ${from} → ${target}, and it was not seen working`;
+        : `○ nothing in the clone blocks ${from} → ${target}, and it was not seen working`;
     case 'closed':
       return `✗ ${from} cannot ${verb} ${target}: ${cause!.text}`;
     case 'unknown':
@@ -124,7 +124,7 @@ function branchRows(
     ['there', way(there, false)],
     ...(back.length === 0 && end?.isReply !== true
       ? []
-      : [['back', isMirrored ? 'the same way' : way(back, true)] as const]),
+      : [['back', isMirrored ? 'the same path' : way(back, true)] as const]),
     ...(facts.length === 0 ? [] : [['seen', facts.join(', and ')] as const]),
   ];
 }

@@ -29,7 +29,7 @@ export function triedText({ steps, printed, changes, warnings, caveats }: Tried)
   const lines = [...senders].map(([line, names]) => `  ${line} for ${listOf(names, 5)}`).sort();
   return [
     ...warnings.map((warning) => `! ${warning}`),
-    ...steps.map((step) => `Tried in a copy: ${step}`),
+    ...steps.map((step) => `Trial: ${step}`),
     ...printed.map((line) => `  | ${line}`),
     ...(lines.length === 0 ? ['  No listening port opens or closes.'] : lines),
     noteLines(caveats),

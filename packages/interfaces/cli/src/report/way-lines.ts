@@ -24,7 +24,7 @@ export function describeWay(way: Way): string {
 }
 
 export function wayLines(ways: readonly Way[] = []): string[] {
-  const lines = ways.slice(0, LINES_MAX).map((way) => `way      ${describeWay(way)}`);
+  const lines = ways.slice(0, LINES_MAX).map((way) => `path     ${describeWay(way)}`);
   const more = ways.length - lines.length;
   return more > 0 ? [...lines, `         and ${more} more, which --html and --json list`] : lines;
 }
@@ -45,6 +45,6 @@ export function waySection(heads: readonly string[], rows: readonly (readonly [r
       String(way.drops),
     ]),
   );
-  return `<section><h2>Ways</h2><p class="key">Between the hosts that talked. Delay and loss are the links' own, without
+  return `<section><h2>Paths</h2><p class="key">Between the hosts that talked. Delay and loss are the links' own, without
 queues and faults.</p>${table}</section>`;
 }

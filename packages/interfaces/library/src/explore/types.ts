@@ -33,7 +33,7 @@ export interface ExploreOptions {
 export interface ExploreOutcome {
   /** The number of schedules that ran. */
   readonly runs: number;
-  /** What was hit and spared, and which checks held only late. */
+  /** What was hit and spared, and which checks passed only late. */
   readonly notes: readonly string[];
   /** The `sometimes` and `reachable` assertions that held in no run. */
   readonly neverReached: readonly string[];

@@ -66,8 +66,8 @@ it.each([
 
 it.each([
   [[0, 7, 1, 8, 0, 5], 'its system call 25, read, had another time, content or result'],
-  [[0, 7, 0, 8, 0, 9], 'its system call 24 was write in the recording and is read now'],
-  [[0, 7], 'its system call 24 was write in the recording and is not made now'],
+  [[0, 7, 0, 8, 0, 9], 'its system call 24 was write in the stored run and is read now'],
+  [[0, 7], 'its system call 24 was write in the stored run and is not made now'],
 ])('names the first call that differs in a real program: %j', (checks, clause) => {
   const trail = (bytes: number[]) => ({ callNames: 'read,write', callChecks: Uint8Array.from(bytes) });
   expect(differingProgram(0, commitOf('1', trail([0, 7, 1, 8, 0, 9])), commitOf('2', trail(checks)))).toBe(

@@ -113,7 +113,7 @@ export function describeProgram({ container, program, since, until, limit, call 
 function callClause({ number, recorded, again }: DifferingCall): string {
   return recorded === again
     ? `: its system call ${number}, ${again!}, had another time, content or result`
-    : `: its system call ${number} was ${recorded ?? 'not made'} in the recording and is ${again ?? 'not made'} now`;
+    : `: its system call ${number} was ${recorded ?? 'not made'} in the stored run and is ${again ?? 'not made'} now`;
 }
 
 /** As far as one commit tells; undefined when it does not. */

@@ -79,7 +79,7 @@ export function evidenceOf(directory: Directory, sources: Sources = {}): Evidenc
   }
   const note = (text: string, names: string[]): string[] => (names.length > 0 ? [`${text} ${listOf(names, 4)}`] : []);
   const unchecked = [
-    ...note('not checked, as the target is outside the copy, or its port is not known:', skipped),
+    ...note('not checked, as the target is outside the clone, or its port is not known:', skipped),
     ...note('no log could be read of', unread),
     ...note(`only ${OBSERVED_MAX} failing targets were checked of`, crowded),
     ...(hosts.some(({ traffic }) => !traffic) ? ["the kernel's counters of failed connections were not read"] : []),

@@ -46,6 +46,6 @@ function hiddenClients(directory: Directory, party: Party, traffic: readonly Tra
     .find((address) => directory.serverOf(party, address) === undefined);
   if (client === undefined) return [];
   const text = `${nameOf(party.name)} cannot answer the client ${nameOf(client)}, whose address is in its own subnet`;
-  const causes = ["the subnet of a Docker network hides the client's: create that network anew with another --subnet"];
+  const causes = ["the subnet of a Docker network hides the client's: recreate that network with another --subnet"];
   return [{ kind: 'stall', text, causes, from: nameOf(labelOf(party)) }];
 }

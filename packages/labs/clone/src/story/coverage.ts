@@ -14,7 +14,7 @@ const NOUNS: Readonly<Record<WatchedKind, readonly [one: string, several: string
   'seen': ['connection seen in use', 'connections seen in use'],
   'declared': ['declared connection', 'declared connections'],
   'port': ['port', 'ports'],
-  'way-out': ['way out or to a DNS server', 'ways out or to a DNS server'],
+  'way-out': ['path out or to a DNS server', 'paths out or to a DNS server'],
   'guessed': ['server without a known client', 'servers without a known client'],
 };
 
@@ -71,7 +71,7 @@ export function coverageOf(
     ],
     unwatched: [
       ...(unread.length > 0 ? [`the firewall, routes and sockets of ${listOf(unread, 4)}`] : []),
-      ...(unjudged.length > 0 ? [`${listOf(unjudged, 4)}, which the copy cannot follow`] : []),
+      ...(unjudged.length > 0 ? [`${listOf(unjudged, 4)}, which the clone cannot follow`] : []),
       ...lapses,
       `what programs answer ${urls.length > 0 ? 'at other URLs' : '(record with --watch URL)'}`,
       ...(logSpans.length > 0 ? lapse('logs', logSpans) : ['logs (record with --with-logs)']),

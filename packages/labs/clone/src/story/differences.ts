@@ -107,12 +107,12 @@ function containerChanges(before: Cluster, after: Cluster): Sentence[] {
   const { added, removed, kept } = changesOf(before.containers, after.containers);
   const isNamesake = (one: Container) => (other: Container) => labelOf(one) === labelOf(other);
   const birthOf = (now: Container): string =>
-    removed.some(isNamesake(now)) ? 'created anew' : isUp(now) ? 'created and started' : 'created';
+    removed.some(isNamesake(now)) ? 'recreated' : isUp(now) ? 'created and started' : 'created';
   return [
     ...removed.map((old) => ({
       text: added.some(isNamesake(old))
         ? ''
-        : `${old.name} was ${after.containers.some(isNamesake(old)) ? 'created anew' : 'removed'}`,
+        : `${old.name} was ${after.containers.some(isNamesake(old)) ? 'recreated' : 'removed'}`,
       ends: endsOf(old),
       role: old.status === 'running' && !added.some(isNamesake(old)) ? ('stop' as const) : undefined,
     })),

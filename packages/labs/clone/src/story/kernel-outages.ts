@@ -45,7 +45,7 @@ function withSilence(periods: readonly Period[], track: Track, silence: Silence,
   const [first, last] = [overlapping[0], overlapping.at(-1)];
   const departure = departureOf(track, silence, states);
   const hasDeparted = departure !== undefined && departure.atMs < firstMs + SAME_TIME_MS;
-  const reasons = [`is no longer the address of ${silence.peer.split(':')[0]}`, 'the copy shows no cause'];
+  const reasons = [`is no longer the address of ${silence.peer.split(':')[0]}`, 'the clone shows no cause'];
   const [firstText, lastText] = [hasDeparted, departure].map(
     (isStale) => `${address} does not answer, and ${reasons[isStale ? 0 : 1]}`,
   );

@@ -79,7 +79,7 @@ export function gapsOf({ history, earlyEnds }: WorkloadVerdict, faults: readonly
   ];
 }
 
-/** The faults that met none of these workloads' operations, apart from those that ended before any workload began. */
+/** The faults during which these workloads ran no operation, apart from those that ended before any began. */
 export function idleFaultsOf(histories: readonly ClientHistory[], results: readonly StepResult[]): string[] {
   const views = histories.map((history) => ({
     beganAt: history.operations[0]?.start ?? Infinity,
@@ -92,7 +92,7 @@ export function idleFaultsOf(histories: readonly ClientHistory[], results: reado
         views.some(({ faults, beganAt }) => faults[place]!.until >= beganAt)
         && !views.some(({ faults, work }) => work.some((operation) => overlaps(operation, faults[place]!))),
     )
-    .map(({ text, from }) => `a fault met no operation: ${text}, at ${formatTime(from)}`);
+    .map(({ text, from }) => `no client operation ran during this fault: ${text}, at ${formatTime(from)}`);
 }
 
 export const caveatOf = (detail: string, workloads: readonly string[]): CaveatGroup => ({

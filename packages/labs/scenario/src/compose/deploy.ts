@@ -64,7 +64,7 @@ export function deploy(
   };
   const placement = compose['upgrade-from'] ? atKey(source, () => placementOf(snapshot)) : own;
   if (!coordinator && hostsOf(placement, [...placement.keys()]).length > 1) {
-    throw source.error(['coordinator'], 'a project on several hosts needs the coordinator for its overlay networks');
+    throw source.error(['coordinator'], 'a project on several hosts needs the overlay service for its networks');
   }
   const overlays = coordinator && hosts.length > 1;
   const project = spreadProject(snapshot, placement, images, overlays);

@@ -32,7 +32,7 @@ export const linkShape = z
       .describe('Two hosts, switches or underlay networks, or router; each direction has its own queue'),
     from: text.optional().describe('With to: one direction. Alone: the uplink of this host or network'),
     to: text.optional().describe('Alone: the downlink of this host or network'),
-    latency: latency.optional().describe('One-way delay; that of an uplink or downlink adds to the rest of the way'),
+    latency: latency.optional().describe('One-way delay; that of an uplink or downlink adds to the rest of the path'),
     bandwidth: bandwidth.optional().describe('The rate that all its traffic shares; default: no limit'),
     queue: queue
       .optional()

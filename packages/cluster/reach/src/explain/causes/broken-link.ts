@@ -130,7 +130,7 @@ function takenRoute(
 }
 
 const restartFix = (scene: Scene, owner: Resident): Fix => ({
-  text: `restart ${owner.name}, so that Docker sets up its interfaces anew`,
+  text: `restart ${owner.name}, so that Docker recreates its interfaces`,
   command: restartCommand(scene, owner),
 });
 

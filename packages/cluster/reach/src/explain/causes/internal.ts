@@ -17,7 +17,7 @@ export function withoutWayOut(scene: Scene, client: Place): Explanation | undefi
       id: 'no-network',
       subject: [own.name],
       text: `${own.name} is on no network`,
-      fixes: [{ text: `create ${own.name} anew on a network` }],
+      fixes: [{ text: `recreate ${own.name} on a network` }],
     };
   }
   if (!networks.every((network) => network.internal)) return undefined;

@@ -67,8 +67,7 @@ const masqueradeDevice: LossCause = ({ reason, by, packet, isReply, node, netns 
     const back = rule && scene.routedLink(owner, 0, source);
     if (rule === undefined || back === undefined || scene.networkOf(owner.node, back) !== undefined) continue;
     const text =
-      `${rule.text}, so packets leave it with the address ${formatAddress(source)}, `
-      + `to which no answer finds its way`;
+      `${rule.text}, so packets leave it with the address ${formatAddress(source)}, ` + `to which no answer has a path`;
     return { id: 'masquerade-device', text, fixes: [rule.fix] };
   }
   return undefined;

@@ -29,7 +29,7 @@ const masquerade: LossCause = (loss, scene) => {
   const why = isOff ? `${networkName(network)} has enable_ip_masquerade=false` : "Docker's NAT rule is missing";
   const subnet = `${formatAddress(pool.network)}/${pool.prefix}`;
   const keep = isOff
-    ? 'create the network anew without that option'
+    ? 'recreate the network without that option'
     : isNft
       ? keepOwnTable(4)
       : 'let Docker write its rules, and let nothing flush them';
@@ -41,7 +41,7 @@ const masquerade: LossCause = (loss, scene) => {
     subject: [host, address],
     text:
       `packets leave ${host} with the container's address `
-      + `${formatAddress(address)}, so no answer finds its way back: ${why}`,
+      + `${formatAddress(address)}, so answers have no return path: ${why}`,
     fixes: [commandFix(scene, client.node, `masquerade ${networkName(network)}`, line, keep)],
   };
 };

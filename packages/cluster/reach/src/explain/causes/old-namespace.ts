@@ -43,7 +43,7 @@ function explanationOf(guest: Resident, scene: Scene): Explanation {
     const service = composeServiceOf(guest);
     const how =
       service === undefined ? '' : `: ${sh`docker compose up -d --force-recreate --no-deps ${operands(service)}`}`;
-    const fixes = [{ text: `create ${guest.name} anew, since a restart looks for the removed container${how}` }];
+    const fixes = [{ text: `recreate ${guest.name}, since a restart looks for the removed container${how}` }];
     return { id, subject: [guest.name], text: `${fact} a container that has been removed or recreated`, fixes };
   }
   const isRunning = scene.containers.includes(owner);

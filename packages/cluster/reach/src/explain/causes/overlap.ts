@@ -42,9 +42,9 @@ const overlap: LossCause = (loss, scene) => {
 export function otherSubnetText(scene: Scene, node: number, { name, ingress }: NetworkRow): string {
   if (name === 'bridge') return `set "bip" to an unused subnet in /etc/docker/daemon.json on ${scene.nodeName(node)}`;
   return ingress
-    ? `remove the services that publish ports, and create ${name} anew with --ingress `
+    ? `remove the services that publish ports, and recreate ${name} with --ingress `
         + `and an unused --subnet; a new swarm takes --default-addr-pool`
-    : `create ${name} anew with a --subnet that nothing else uses`;
+    : `recreate ${name} with a --subnet that nothing else uses`;
 }
 
 /** The link on which a packet ended, or to which a host had routed it before a rule dropped it. */

@@ -64,7 +64,7 @@ function staleRow(
     fixes: [
       known === undefined && server !== undefined
         ? announceFix(scene, server)
-        : restartDockerFix(scene, node, 'builds the tunnel anew'),
+        : restartDockerFix(scene, node, 'rebuilds the tunnel'),
     ],
   };
 }

@@ -20,7 +20,7 @@ const sysctl: LossCause = (loss, scene) => {
     const inside = guards.map((guard) => `, and run in it: ${guard}`).join('');
     const owner = scene.containerAt(loss);
     const compose = owner && composeText(serviceEntry(owner, { key: 'sysctls', value: { [key]: value } }));
-    return [{ compose, text: `${text}: create ${place} anew with the sysctl ${sh`${setting}`}${inside}` }];
+    return [{ compose, text: `${text}: recreate ${place} with the sysctl ${sh`${setting}`}${inside}` }];
   };
   if (name === 'route_localnet') {
     // The sysctl alone exposes every loopback port to neighbours. The raw table sees a packet before its DNAT.

@@ -75,7 +75,7 @@ const sharedVirtualAddress: Check = ({ client, name, address, server }, network,
   return {
     id: 'duplicate-address',
     text: `${fact}, and ${reached!} gets the requests${bug}`,
-    fixes: [{ text: `remove the service ${reached!} and create it anew, which keeps only its named volumes` }],
+    fixes: [{ text: `remove the service ${reached!} and create it again, which keeps only its named volumes` }],
     isOtherServer: true,
   };
 };

@@ -74,7 +74,7 @@ function redirectFix({ asked, packet }: Loss, scene: Scene, server: Resident, po
   const service = serviceOf(server);
   const { [`${packet.targetPort}/${packet.protocol}`]: moved, ...others } = server.container!.spec.host.portBindings;
   if (service !== undefined || moved === undefined) {
-    const change = service === undefined ? `create ${server.name} anew` : `update the service ${service}`;
+    const change = service === undefined ? `recreate ${server.name}` : `update the service ${service}`;
     const mapping = `${asked.targetPort}:${port}${packet.protocol === 'udp' ? '/udp' : ''}`;
     return {
       text: `${change}, with port ${asked.targetPort} published to its port ${port}`,

@@ -71,7 +71,7 @@ function pointTable({ variables, measures, points }: SweepResults): string {
   const [first = [], ...others] = points.map(({ rows }) => caveatTexts(rows));
   const shared = new Set(first.filter((text) => others.every((texts) => texts.includes(text))));
   return htmlTable(
-    [...variables, ...numbers.map(labelOfMeasure), 'runs held'],
+    [...variables, ...numbers.map(labelOfMeasure), 'runs passed'],
     points.map((point) => {
       const held = point.rows.filter(({ verdict }) => verdict === 'held').length;
       return [
@@ -106,7 +106,7 @@ function runTable({ variables, measures }: SweepResults, rows: readonly SweepRow
       ...variables.map((name) => cell(row.variables[name]!)),
       String(row.seed),
       ...measures.map(({ name }) => measurementCell(measurementOf(row, name))),
-      coloured(row.verdict, row.verdict === 'held')
+      coloured(row.verdict === 'held' ? 'passed' : row.verdict, row.verdict === 'held')
         + cell('', row.reason, row.caveats.length > 0 && counted(row.caveats.length, 'caveat')),
       `<code>${escaped(row.run ?? '')}</code>`,
     ]),

@@ -15,7 +15,7 @@ export function sweepLines({ variables, measures, points, unfinished }: SweepRes
   const hasSeeds = points.some(({ rows }) => rows.length > 1);
   const hasFailures = points.some(({ rows }) => numbers.some(({ name }) => failedIn(rows, name) !== undefined));
   const table = columns([
-    [...variables, ...numbers.map(labelOfMeasure), 'held', hasSeeds ? 'a run' : 'run'],
+    [...variables, ...numbers.map(labelOfMeasure), 'passed', hasSeeds ? 'a run' : 'run'],
     ...points.map((point) => {
       const { rows } = point;
       const others = rows.filter(({ verdict }) => verdict !== 'held');
