@@ -37,6 +37,7 @@ it.each([
   ['samples: a.csv', '', 'it has no times'],
   ['samples: a.csv', '1ms\n2', 'a.csv:2: this time has no unit'],
   ['samples: a.csv, unit: ms', '1,25\n2,30', 'a.csv:1: this line may have several values'],
+  ['samples: a.csv, column: ms', 'page,ms\na,1\nb,2\nTotal,3', 'a.csv:4: the row "Total" would count as a sample'],
   ['samples: a.csv, unit: ms', '1\n-2', 'a.csv:2: expected a number'],
 ])('refuses %s with %j', (written, file, message) => expect(() => syncOf(written, file)).toThrow(message));
 

@@ -7,6 +7,8 @@ import { plainSpelling, readDuration } from '../spelling.js';
 import type { WrittenDistribution } from './shape.js';
 
 const NEEDS_COLUMN = 'this line may have several values; name the heading of the times by column';
+/** The labels of the rows that spreadsheets and load testers put below their data. */
+const SUMMARY = /^(?:(?:grand |sub)?totals?|sum|average|mean|aggregated):?$/i;
 
 /** In nanoseconds and rising order, so that one draw picks the same rank from two sets of samples. */
 export function readSamples(
@@ -56,6 +58,9 @@ function timesOfColumn(text: string, heading: string, unit = unitIn(heading)): n
   const table = Table.read(text, isWanted, 1);
   if (table === undefined) throw new TableError(`expected several columns, one with the heading "${heading}"`);
   if (table.rows.length === 0) throw new TableError('it has no times');
+  const last = table.rows.at(-1)!;
+  const label = last.cells.find((cell) => SUMMARY.test(cell));
+  if (label !== undefined) throw new TableError(`the row "${label}" would count as a sample; remove it`, last.line);
   const column = table.header.cells.findIndex(isWanted);
   return table.rows.map((row) => {
     if (unit === undefined && /^(?=.*[1-9])[\d.,]+$/.test(row.cells[column] ?? '')) {
