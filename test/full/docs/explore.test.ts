@@ -17,6 +17,6 @@ itInRelease('the walk finds a bug, and the file that it writes fails again', asy
   expect(output).toMatch(/found something[^]*✗ derived-state[^]*still fails[^]*100 %/);
 });
 
-it('the reference lists every operation', () => {
-  expect(OPERATION_KINDS.filter((kind) => !pageText('docs/reference/limits.md').includes(code(kind)))).toEqual([]);
+it('the page lists every operation', () => {
+  expect(OPERATION_KINDS.filter((kind) => !pageText(PAGE).includes(code(kind)))).toEqual([]);
 });

@@ -42,7 +42,7 @@ async function expectTranscript(page: string): Promise<void> {
   }
 }
 
-itInRelease('docs/diagnose/reach.md tries a switch of the firewall backend, and the way back', async () => {
+itInRelease('docs/diagnose/reach.md tries a switch of the firewall backend, and switches back', async () => {
   writeFileSync(join(folder, 'switch.yaml'), blocksOf('docs/diagnose/reach.md', 'yaml')[1]!);
   const [run, there] = blockWith('docs/diagnose/reach.md', 'switch.yaml').trim().split('\n') as [string, string];
   await type(run);
@@ -63,6 +63,19 @@ it('docs/diagnose/symptoms.md finds the cause of each symptom', async () => {
   writeFileSync(join(folder, 'broken.yaml'), blocksOf('docs/diagnose/symptoms.md', 'yaml')[0]!);
   await type('netreel run broken.yaml');
   await expectTranscript('docs/diagnose/symptoms.md');
+});
+
+itInRelease('docs/labs/processes.md kills a host agent, and gets the history of one process', async () => {
+  const page = 'docs/labs/processes.md';
+  writeFileSync(join(folder, 'pings.yaml'), blocksOf(page, 'yaml')[0]!);
+  const hashes: string[] = [];
+  for (const [command, shown] of transcriptOf(page)) {
+    if (command.startsWith('cat ')) await type(blockWith(page, 'kill -9'));
+    const output = await type(command);
+    expectShown(output, shown);
+    hashes.push(/sha256:\w{64}/.exec(output)![0]);
+  }
+  expect(hashes).toEqual([hashes[0], hashes[0], hashes[0]]);
 });
 
 describe('a live lab', () => {
