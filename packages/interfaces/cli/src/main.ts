@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { Command } from 'commander';
 import type { JournalFault } from '@netreel/runtime';
 import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
@@ -44,6 +45,7 @@ export async function main(typed: readonly string[], root: string): Promise<void
     notice: (text) => err(`netreel: ${text}\n`),
     exit: (status) => { process.exitCode = status; },
   };
+  let parsed: Command | undefined;
   try {
     if (url !== '' && await (await import('./command/remote.js')).remoteCommand(first, url, words)) return;
     const context = lab === '' ? first : { ...first, paths: pathsOfLab(paths, lab) };
@@ -58,6 +60,7 @@ export async function main(typed: readonly string[], root: string): Promise<void
     const { programOf, traitsNamed } = await import('./program/program.js');
     const cut = words.includes('--') ? words.indexOf('--') : words.length;
     const program = programOf(context, words.slice(cut + 1));
+    program.hook('preAction', (_, action) => { parsed = action; });
     traits = traitsNamed(program, command);
     checkHome(paths, traits);
     const own = traits.wraps ? words.slice(0, cut) : words;
@@ -66,6 +69,10 @@ export async function main(typed: readonly string[], root: string): Promise<void
     else await execute();
   } catch (error) {
     process.exitCode = await statusOf(error, err);
+  }
+  if (parsed !== undefined && (process.exitCode === EXIT.wrong || process.exitCode === EXIT.missing)) {
+    const hint = (await import('./program/packaged-paths.js')).packagedPathHint(parsed, words, root);
+    if (hint !== undefined) first.notice(hint);
   }
   if (!isNew || !existsSync(paths.home)) return;
   (await import('./ignore-in-git.js')).ignoreInGit(paths.home, process.exitCode ? undefined : first.notice);
