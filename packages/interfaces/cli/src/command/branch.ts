@@ -88,7 +88,7 @@ export async function recordBranch(
     await files.finish(made.run, outcome as never);
     await index.finish();
     const masked = redaction.mask(outcome);
-    write(`${outcomeLines(masked).join('\n')}\n`);
+    write(`${outcomeLines(printer.withoutShown(masked)).join('\n')}\n`);
     return masked;
   } catch (error) {
     throw run === undefined ? error : await discardIfDiskFull(files, run, error);

@@ -82,7 +82,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   share.chooseDate?.({ lab: scenario.lab, text, mayAdvance: false, projectImages: [] });
   const { outcome, worker, store } = ran;
   const reproduce = reproduceLine(file, outcome, options, redaction);
-  write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);
+  write(`${outcomeLines(steps.withoutShown(outcome), reproduce).join('\n')}\n`);
   if (worker !== undefined) write(`worker   ${worker}\n`);
   if (store !== undefined) write(`store    ${store}\n`);
   if (options.json === true) context.out(`${JSON.stringify(resultJson(ran))}\n`);

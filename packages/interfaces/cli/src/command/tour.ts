@@ -22,7 +22,7 @@ export async function tourCommand(context: CommandContext, mode: 'embedded' | 'p
   const printer = stepPrinter(context, stepCountOf(scenario));
   const outcome = mode === 'processes' ? await conductAndRecord(context, scenario, text, printer)
     : await runAndRecord(context, scenario, text, printer);
-  out(`${outcomeLines(outcome).join('\n')}\n`);
+  out(`${outcomeLines(printer.withoutShown(outcome)).join('\n')}\n`);
 
   out('\nThe same run once more, in one process, without any server …\n');
   const startedMs = Date.now();

@@ -13,7 +13,7 @@ import { escaped } from './markup.js';
 import { maskedConsole } from './masked-console.js';
 import { reportPage } from './report-page.js';
 import { plotSections } from './run-plots.js';
-import { type PlottedResult, headline, outputOf } from './steps.js';
+import { type PlottedResult, complaintsBeside, headline, outputOf } from './steps.js';
 import { timelineSvg } from './timeline-svg.js';
 
 export interface ReportedRun {
@@ -110,7 +110,7 @@ function step(result: StepResult): string {
   const output = outputOf(result).trimEnd();
   const shown = output.length > OUTPUT_MAX ? `${output.slice(0, OUTPUT_MAX)}\n…` : output;
   const body = output === '' ? '' : `<pre>${escaped(shown)}</pre>`;
-  const complaint = complaints.map((line) => `<p class="complaint">${escaped(line)}</p>`).join('');
+  const complaint = complaintsBeside(shown, result).map((line) => `<p class="complaint">${escaped(line)}</p>`).join('');
   const title = each.title === '' ? '' : `<p class="title">${escaped(each.title)}</p>`;
   const head = `<span class="number">${index + 1}</span><span class="when">${shortTime(startedAt)}</span>` +
     `<code>${escaped(headline(result))}</code>`;

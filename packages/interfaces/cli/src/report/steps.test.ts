@@ -2,7 +2,7 @@
 
 import type { StepResult } from '@netreel/world';
 import { TestHome } from '../testing.js';
-import { stepPrinter } from './steps.js';
+import { complaintsBeside, stepPrinter } from './steps.js';
 
 const home = new TestHome('steps');
 afterAll(() => home.close());
@@ -20,4 +20,14 @@ it("shows a failing command's error in place of its pull's progress", async () =
   } as unknown as StepResult;
   const { text } = await home.run(async (context) => stepPrinter(context, 1).result(result));
   expect(text).toMatch(/docker run app\n +cannot connect to db\n +… 13 more lines\n +exit status 1\n$/);
+});
+
+it.each([
+  ['exit 0 expected, was 1: no "db"', 'exit 0 expected, was 1'],
+  ['exit 0 expected, was 1: beyond the shown lines', undefined],
+  ['stderr should match ready, was "start\\nno \\"db\\"\\n"', 'stderr should match ready'],
+  ['stdout should match ^start$, was "start \\n"', undefined],
+])('quotes only what the output does not show: %s', (complaint, short) => {
+  const result = { complaints: [complaint] } as unknown as StepResult;
+  expect(complaintsBeside('start\nno "db"', result)).toEqual([short ?? complaint]);
 });

@@ -5,7 +5,7 @@ import type { ReportRedaction } from '@netreel/share';
 import { formatTime, writeDuration } from '@netreel/sim';
 import { type WorkloadSeries, readableLoad, workloadSeries } from '@netreel/views';
 import { type Scenario, type StepResult, isProgressLine } from '@netreel/world';
-import type { RunObserver } from '@netreel/lab';
+import type { Outcome, RunObserver } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
 import { ProgressLine } from './progress.js';
 import { visible } from './visible.js';
@@ -16,7 +16,15 @@ const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
 const LINES_SHOWN = 10;
 
 /** What a run tells while it goes on, printed. */
-export type StepPrinter = RunObserver;
+export interface StepPrinter extends RunObserver {
+  /** The outcome for the summary below the steps, without the errors that those have shown. */
+  withoutShown(outcome: Outcome): Outcome;
+}
+
+/** The complaint about an exit status, and the line of standard error that it quotes. */
+const EXIT_COMPLAINT = /^(exit \d+ expected, was -?\d+)(?:: (.*?)…?)?$/s;
+/** The complaint about an output, and that output as a JSON string. */
+const OUTPUT_COMPLAINT = /^(std\w+ should match .*), was "(.*?)(?:\\n)?"$/s;
 
 export const stepCountOf = ({ steps, meanwhile = [] }: Scenario): number => steps.length + meanwhile.length;
 
@@ -30,6 +38,7 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
   };
   const paint = (code: number, text: string): string =>
     (colour ? `\u001b[${code}m${visible(text)}\u001b[0m` : visible(text));
+  const printed = new Map<number, readonly string[]>();
   return {
     result(result) {
       const { step } = result;
@@ -42,12 +51,31 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
       const mark = step.kind === 'check' ? paint(2, '·') : held ? paint(32, '✓') : paint(31, '✗');
       write(`${mark} ${paint(2, `${place} ${at}`)}  ${visible(headline(result))}\n`);
       const shows = step.kind === 'command' && !(held && step.brief === true);
-      if (shows) for (const line of shown(result)) write(`      ${paint(2, line)}\n`);
-      for (const complaint of result.complaints) write(`      ${paint(31, complaint)}\n`);
+      const lines = shows ? shown(result) : [];
+      for (const line of lines) write(`      ${paint(2, line)}\n`);
+      for (const complaint of complaintsBeside(lines.join('\n'), result)) write(`      ${paint(31, complaint)}\n`);
+      if (!held) printed.set(result.index + 1, result.complaints);
     },
+    withoutShown: (outcome) => ({
+      ...outcome,
+      checks: outcome.checks.map((check) => {
+        const [complaint = ''] = printed.get(check.step ?? 0) ?? [];
+        return { ...check, detail: check.detail.replace(complaint, () => complaint.replace(EXIT_COMPLAINT, '$1')) };
+      }),
+    }),
     simulated: () => progress.end(),
     notice: (text) => write(`${paint(33, `! ${text}`)}\n`),
   };
+}
+
+/** The step's complaints, without their quotations of what `output` shows. */
+export function complaintsBeside(output: string, { complaints }: StepResult): string[] {
+  return complaints.map((complaint) => {
+    const [, status, error = ''] = EXIT_COMPLAINT.exec(complaint) ?? [];
+    if (status !== undefined) return output.includes(error.trim()) ? status : complaint;
+    const [, wish, quoted = ''] = OUTPUT_COMPLAINT.exec(complaint) ?? [];
+    return wish !== undefined && quoted !== '' && JSON.stringify(output).includes(quoted) ? wish : complaint;
+  });
 }
 
 /** What was done, in one line. */
@@ -101,7 +129,7 @@ export function outputOf({ step, stdout, stderr }: StepResult): string {
 }
 
 function shown(result: StepResult): string[] {
-  const { exit } = result;
+  const { exit, complaints } = result;
   const lines = textLines(outputOf(result));
   // An id alone tells nobody anything.
   const telling = lines.filter((line) => !/^[0-9a-f]{64}$|^[0-9a-z]{25}$/.test(line));
@@ -109,7 +137,7 @@ function shown(result: StepResult): string[] {
   const own = telling.filter((line) => !isProgressLine(line) || line.startsWith('WARNING: '));
   const first = (own.length > 0 && (exit > 0 || telling.length > LINES_SHOWN) ? own : telling).slice(0, LINES_SHOWN);
   const cut = telling.length > first.length ? [...first, `… ${telling.length - first.length} more lines`] : first;
-  return exit > 0 ? [...cut, `exit status ${exit}`] : cut;
+  return exit > 0 && !complaints.some((each) => EXIT_COMPLAINT.test(each)) ? [...cut, `exit status ${exit}`] : cut;
 }
 
 function textLines(text: string): string[] {
