@@ -3,7 +3,7 @@
 
 import { copyFileSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Ended, TOUR, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { type Ended, ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();
 const home = join(folder, 'home');
@@ -75,6 +75,69 @@ describe('run', () => {
     expect(result.status).toBe(1);
     expect(lastObject(result)).toMatchObject({ verdict: 'failed', checks: [{ held: false }] });
     expect(result.stdout.trimEnd().split('\n')).toHaveLength(1);
+  });
+
+  it("prints a failed step's error once, and keeps it in the reports", async () => {
+    const junit = join(folder, 'once.xml');
+    const file = written('once.yaml', small('  - host1: docker network inspect none2\n'));
+    const result = await call('run', file, '--json', '--junit', junit);
+    const error = /network none2 not found|No such network: none2/g;
+    expect(result.stderr.match(error)).toHaveLength(1);
+    expect(result.stderr).toMatch(/none2.*\n +exit 0 expected, was 1\n\n✗ step 1: .*: exit 0 expected, was 1\n/);
+    for (const report of [result.stdout, readFileSync(junit, 'utf8')]) expect(report).toMatch(error);
+  });
+
+  it('names a dead container with its last log line, masked', async () => {
+    const dying = (name: string, line: string, options = ''): string =>
+      `docker run -d --name ${name} ${options} busybox sh -c 'echo starting; echo ${line} >&2; exit 3'`;
+    const steps = [
+      `host1: ${dying('web', 'refused $DB_PASSWORD', '-p 80:80 -e DB_PASSWORD=planted-in-a-log')}`,
+      `host1: ${dying('wordy', '$(printf %0390d 0)$DB_PASSWORD', '-e DB_PASSWORD=planted-in-a-log')}`,
+      'workload: { name: visitors, from: host1, to: "http://host1/", rate: 2/s, for: 1s }',
+      'workload: { name: w, from: host1, for: 1s, add: "PUT http://host1/$value", read: "GET http://host1/" }',
+      'host1: docker exec web true',
+      'host1: wget -q http://host1/\n    within: 2s',
+      `host1: ${dying('brief', 'bad flag')} && sleep 1 && docker exec brief true`,
+      'host1: docker exec wordy true',
+      'host1: docker run --name shown busybox false',
+      'host1: wget -q http://host1:81/',
+    ].map((step) => `  - ${step}\n`);
+    const text = `${small(steps.join(''))}availability: [{ of: visitors }]\n`;
+    const result = await call('run', written('dead.yaml', text), '--json');
+    const { checks } = lastObject<{ checks: { name: string; held: boolean; detail: string }[] }>(result);
+    const sentence = /; container (\w+) on host1 exited with status \d at .*?(?: is "0*(.*)")?$/;
+    const named = checks.filter(({ held }) => !held)
+      .map(({ name, detail }) => [name.split(':')[0], sentence.exec(detail)?.slice(1)]);
+    const web = ['web', 'refused ***'];
+    expect(Object.fromEntries(named)).toStrictEqual({
+      'step 5': web,
+      'step 6': web,
+      'step 7': ['brief', 'bad flag'],
+      'step 8': ['wordy', '***'],
+      'step 9': undefined,
+      'step 10': undefined,
+      'no-lost-writes of w': web,
+      'availability of visitors': web,
+    });
+    expect(result.stderr).toContain('its last log line is "refused ***"');
+    expect(result.stdout + result.stderr).not.toContain('planted');
+  });
+
+  it.each([
+    [['run', 'examples/experiments/retry-storm.yaml', '--html', 'a b.html'], 2,
+      `run ${ROOT}/examples/experiments/retry-storm.yaml --html 'a b.html'`],
+    [['check', './tour.yaml', 'mine.yaml'], 2, `check ${ROOT}/tour.yaml mine.yaml`],
+    [['run', 'scenarios/gallery/*.yaml'], 2, `run '${ROOT}/scenarios/gallery/*.yaml'`],
+    [['record', '--dir=examples/incident'], 3, `record --dir=${ROOT}/examples/incident`],
+    [['explore', 'examples/shop/shop.yaml'], 2,
+      `cp -R ${ROOT}/examples/shop shop-2 && npm install --prefix shop-2 && explore shop-2/shop.yaml`],
+    [['run', 'examples/nowhere.yaml', '--html', 'tour.yaml'], 2, undefined],
+  ])('answers %j elsewhere with the command that works', async (words, exit, line) => {
+    const cwd = join(folder, 'elsewhere');
+    mkdirSync(join(cwd, 'shop'), { recursive: true });
+    const { status, stderr } = await netreel(words, { home, cwd });
+    const hint = /is in Netreel's package.*\n +(.*)\n$/.exec(stderr)?.[1];
+    expect([status, hint?.replace(`${ROOT}/netreel `, '')]).toEqual([exit, line]);
   });
 
   it.each([

@@ -1,33 +1,55 @@
-// Adds to a failed step the dead containers that it was about.
+// Adds to the failure of a step or a workload the dead containers that it was about.
 
 import { type Journal, recordedWindows } from '@netreel/runtime';
-import type { LabSpec } from '@netreel/sim';
+import { ReportRedaction } from '@netreel/share';
+import { SECOND } from '@netreel/sim';
 import { DeadContainers } from '@netreel/views';
-import type { StepResult } from '@netreel/world';
+import type { Scenario, StepResult } from '@netreel/world';
 import type { CheckOutcome } from '../outcome.js';
 
 export async function withDeadContainers(
   checks: readonly CheckOutcome[],
   results: readonly StepResult[],
-  lab: LabSpec,
+  scenario: Scenario,
   journal: Journal,
   run: string,
 ): Promise<CheckOutcome[]> {
-  const waiting = checks.filter(({ kind }) => kind === 'step').sort((a, b) => a.at! - b.at!);
+  const waiting = checks
+    .flatMap((check) => {
+      const result = resultBehind(check, results, scenario);
+      if (result?.step.kind !== 'command' || result.step.label !== undefined) return [];
+      const text = `${result.step.command}\n${result.stderr}`;
+      // Availability fails at the start of its worst second, in which a server may die.
+      const at = (check.at ?? result.endedAt) + (check.kind === 'availability' ? SECOND - 1 : 0);
+      return { check, at, command: { ...result, text } };
+    })
+    .sort((a, b) => a.at - b.at);
   if (waiting.length === 0) return [...checks];
-  const dead = new DeadContainers(lab);
+  const redaction = new ReportRedaction(scenario);
+  const dead = new DeadContainers(scenario.lab, (text) => redaction.mask(text));
   const explained = new Map<CheckOutcome, CheckOutcome>();
-  const explain = (check: CheckOutcome): void => {
-    const { step, stderr, startedAt } = results.find(({ index }) => index + 1 === check.step)!;
-    if (step.kind !== 'command' || step.label !== undefined) return;
-    const sentences = dead.namedIn(`${step.command}\n${stderr}`, startedAt);
-    explained.set(check, { ...check, detail: [check.detail, ...sentences].join('; ') });
+  const explain = ({ check, command }: (typeof waiting)[number]): void => {
+    explained.set(check, { ...check, detail: [check.detail, ...dead.namedIn(command)].join('; ') });
   };
-  for await (const window of recordedWindows(journal, run, lab)) {
-    while (waiting.length > 0 && waiting[0]!.at! < window[0]!.commit.from) explain(waiting.shift()!);
+  for await (const window of recordedWindows(journal, run, scenario.lab)) {
+    while (waiting.length > 0 && waiting[0]!.at < window[0]!.commit.from) explain(waiting.shift()!);
     if (waiting.length === 0) break;
     for (const { node, commit } of window) for (const record of commit.records) dead.see({ node, record });
   }
   waiting.forEach(explain);
   return checks.map((check) => explained.get(check) ?? check);
+}
+
+/** A project's deployment names its own cause, and so does an anomaly with its operations and faults. */
+function resultBehind(
+  { kind, name, step = 0, anomaly }: CheckOutcome,
+  results: readonly StepResult[],
+  { compose }: Scenario,
+): StepResult | undefined {
+  if (kind === 'step' && step > (compose?.stepCount ?? 0)) return results.find(({ index }) => index + 1 === step);
+  if ((kind !== 'workload' && kind !== 'availability') || anomaly !== undefined) return undefined;
+  return results.find(({ step: each }) => {
+    const workload = each.kind === 'command' ? each.workload?.name : undefined;
+    return workload !== undefined && (name.endsWith(` of ${workload}`) || name.includes(` of ${workload} during `));
+  });
 }

@@ -47,7 +47,7 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
   const isCutShort = hasFailedSetUp(results) || all.some(isStorm);
   const judgements = isCutShort ? judgementsOfCutRun(all) : all;
   const steps = await withStartFailure(evaluateSteps(scenario, results, ending, isCutShort), scenario, journal, run);
-  const checks = await withDeadContainers(steps, results, scenario.lab, journal, run);
+  const checks = await withDeadContainers(steps, results, scenario, journal, run);
   const failures = judgements.filter(({ held }) => !held);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
