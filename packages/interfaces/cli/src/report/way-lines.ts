@@ -45,6 +45,6 @@ export function waySection(heads: readonly string[], rows: readonly (readonly [r
       String(way.drops),
     ]),
   );
-  return `<section><h2>Paths</h2><p class="key">Between the hosts that talked. Delay and loss are the links' own, without
-queues and faults.</p>${table}</section>`;
+  return `<section><h2>Paths</h2><p class="key">Between the hosts that talked. Delay and loss are the links' own,
+without queues and faults.</p>${table}</section>`;
 }
