@@ -1,4 +1,4 @@
-// What an image may hold, and the error for one that is wrong. docs/programs/real-images.md states the same numbers.
+// What an image may hold, and the error for one that is wrong. docs/reference/limits.md states the same numbers.
 
 import { UserError } from '@netreel/errors';
 import { SourceError } from '../resolve/resolution.js';

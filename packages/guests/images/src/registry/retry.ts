@@ -1,4 +1,4 @@
-// Repeats a request after a passing fault. docs/programs/real-images.md states the same bounds.
+// Repeats a request after a passing fault. docs/reference/limits.md states the same bounds.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConnectionError, type HttpResponse, type Transport } from './transport.js';
