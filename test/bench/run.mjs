@@ -1,9 +1,11 @@
 // All benches, or some: each repeat in a process of its own, one row of JSON for each variant as it is measured, a
-// table in the end. README.md has the options, and says what the rows mean.
+// table in the end. A run that has all figures of the page on speed writes them. README.md has the options.
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { inCheckout } from './lab/command.mjs';
 import { spread } from './measure.mjs';
+import { isOnPage, writePage } from './page.mjs';
 
 /** In the order in which they run. */
 const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-floor', 'udp-nat', 'tcp-bulk', 'tcp-dumbbell', 'linux-tcp',
@@ -11,23 +13,26 @@ const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-floor', 'udp-nat', '
   'codec', 'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'deployed-lab', 'containers',
   'swarm-scale', 'swarm-sites', 'convergence', 'explore', 'drill', 'drill-account', 'drill-quick', 'first-drill',
   'node-programs', 'guest-calls', 'drill-upgrade', 'real-images', 'measured-computing',
-  'why-lost', 'sweep', 'console', 'yardstick'];
+  'examples', 'why-lost', 'sweep', 'console', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));
+const PAGE = 'docs/about/speed.md';
 const REPEAT_LIMIT_MS = 900_000;
 /** Another checkout, whose command takes turns with this one's. */
 const { NETREEL_BENCH_BASELINE: BASELINE } = process.env;
 
 function options(words) {
-  const chosen = { only: [], variants: [], quick: false, repeats: 3 };
+  const chosen = { only: [], variants: [], page: false, quick: false, repeats: 3 };
   for (let at = 0; at < words.length; at++) {
     const word = words[at];
     if (word === '--quick') chosen.quick = true;
+    else if (word === '--page') chosen.page = true;
     else if (word === '--only' && CASES.includes(words[at + 1])) chosen.only.push(words[++at]);
     else if (word === '--variant' && at + 1 < words.length) chosen.variants.push(words[++at]);
     else if (word === '--repeats' && Number(words[at + 1]) >= 1) chosen.repeats = Number(words[++at]);
     else if (word !== '--') {
       process.stderr.write(`bench: ${word} ${words[at + 1] ?? ''}\n`
-        + `usage: pnpm bench [--only NAME] [--variant NAME] [--quick] [--repeats N]; names: ${CASES.join(', ')}\n`);
+        + 'usage: pnpm bench [--page] [--only NAME] [--variant NAME] [--quick] [--repeats N]; '
+        + `names: ${CASES.join(', ')}\n`);
       process.exit(2);
     }
   }
@@ -113,11 +118,16 @@ function table(rows) {
     `${a.padEnd(widths[0])}  ${b.padEnd(widths[1])}  ${c.padStart(widths[2])}  ${d}`).join('\n');
 }
 
-const { only, variants: wanted, quick, repeats } = options(process.argv.slice(2));
+const buildOf = () => execFileSync(inCheckout('netreel'), ['--version'], { encoding: 'utf8' }).trim();
+
+const { only, variants: wanted, page, quick, repeats } = options(process.argv.slice(2));
+const isForPage = page || only.length + wanted.length === 0;
+const builds = isForPage ? [buildOf()] : [];
 const rows = [];
 for (const name of only.length > 0 ? only : CASES) {
   const { variants: all, notes = {}, needs = {} } = await import(`./cases/${name}.mjs`);
-  const variants = all.filter((variant) => wanted.length === 0 || wanted.includes(variant));
+  const variants = all.filter((variant) =>
+    (wanted.length === 0 || wanted.includes(variant)) && (!page || isOnPage(name, variant)));
   const measured = new Map(variants.map((variant) => [variant, []]));
   // Variants take turns, so that a busy minute of the machine does not fall on one of them alone.
   for (let round = 0; round < repeats; round++) {
@@ -131,6 +141,7 @@ for (const name of only.length > 0 ? only : CASES) {
     const row = rowOf(name, variant, notes[variant], measured.get(variant));
     rows.push(row);
     process.stdout.write(`${JSON.stringify(row)}\n`);
+    if (isForPage) builds.push(buildOf());
   }
 }
 for (const variant of wanted.filter((each) => !rows.some((row) => row.variant === each))) {
@@ -138,3 +149,8 @@ for (const variant of wanted.filter((each) => !rows.some((row) => row.variant ==
 }
 process.stdout.write(`\n${table(rows)}\n`);
 if (rows.some((row) => row.failed !== undefined)) process.exitCode = 1;
+if (isForPage) {
+  const obstacle = writePage(inCheckout(PAGE), rows, { quick, builds });
+  process.stdout.write(obstacle === undefined ? `\nWrote ${PAGE}\n` : `\n${PAGE} is as it was: ${obstacle}\n`);
+  if (page && obstacle !== undefined) process.exitCode = 1;
+}

@@ -1,8 +1,9 @@
 // Benchmarks run rarely and have no types, so a change of the product would break them unnoticed.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { copyFileSync, readFileSync, readdirSync } from 'node:fs';
 import { join, parse } from 'node:path';
+import { ROOT, temporaryFolder } from '../support/command.js';
 
 const BENCH = join(__dirname, '../bench');
 
@@ -18,6 +19,7 @@ const SAMPLES = {
   'drill-account': ['stack'],
   'drill-quick': ['five services', 'rules'],
   'drill-upgrade': ['five services'],
+  'examples': ['experiment', 'transactions', 'incident'],
   'explore': ['runs of three polling services on all cores', 'wait of 16 minutes'],
   'first-drill': ['guestbook'],
   'frames': ['take, write three headers, release', 'check UDP over 64 B'],
@@ -37,7 +39,7 @@ const SAMPLES = {
   'seek': ['100,000 events'],
   'start-up': ['from the shell'],
   'story': ['500 changes'],
-  'swarm-scale': ['redeployed', 'million', 'command'],
+  'swarm-scale': ['small', 'redeployed', 'million', 'command'],
   'swarm-sites': ['clouds'],
   'sweep': ['nine points'],
   'tcp-bulk': ['command', 'overlay, table events recorded'],
@@ -73,6 +75,54 @@ it('every benchmark loads, and has the variants of its sample', () => {
     env: process.env,
   });
   expect(JSON.parse(json)).toEqual(Object.values(SAMPLES).map((sample) => expect.arrayContaining(sample)));
+});
+
+describe('the page on speed', () => {
+  const original = join(ROOT, 'docs/about/speed.md');
+  const path = join(temporaryFolder(), 'speed.md');
+  const byHand = (text: string): string => text.replace(/<!--[^]*-->/, '');
+
+  /** Writes a copy of the page from made-up figures of the variants that exist, after the statement `change`. */
+  function written(change: string): { obstacle: string; page: string } {
+    const script = `import { writePage } from './page.mjs';
+      const [path, ...names] = process.argv.slice(1);
+      const [cpuS, nativeCpuS, verifyCpuS, peakMb] = [12.34, 0.876, 5, 1234].map((median) => ({ median }));
+      const run = { quick: false, builds: ['9.9.9', '9.9.9'] };
+      let rows = [];
+      for (const bench of names) {
+        for (const variant of (await import('./cases/' + bench + '.mjs')).variants) {
+          rows.push({ bench, variant, repeats: 3, coreShare: 0.5, metrics: { cpuS, nativeCpuS, verifyCpuS, peakMb } });
+        }
+      }
+      ${change};
+      process.stdout.write(writePage(path, rows, run) ?? '');`;
+    copyFileSync(original, path);
+    const words = ['--input-type=module', '-e', script, path, ...Object.keys(SAMPLES)];
+    const obstacle = execFileSync(process.execPath, words, { cwd: BENCH, encoding: 'utf8', env: process.env });
+    return { obstacle, page: readFileSync(path, 'utf8') };
+  }
+
+  it('gets the build and the figures, and keeps its other text', () => {
+    const { obstacle, page } = written('');
+    expect(obstacle).toBe('');
+    expect(page).toContain(`Netreel 9.9.9 ran with Node.js ${process.versions.node}`);
+    expect(page).toMatch(/^\| Experiments \|.*\| 12 s \| +\| 1,200 MB \|$/m);
+    expect(page).toMatch(/outside a lab \| 0\.88 s \|/);
+    expect(byHand(page)).toBe(byHand(readFileSync(original, 'utf8')));
+  });
+
+  it.each([
+    ['run.quick = true', '--quick'],
+    ["run.builds.push('9.9.10')", 'the build changed'],
+    ["rows = rows.filter(({ bench }) => bench !== 'reach')", 'no figure for `reach`'],
+    ['for (const row of rows) delete row.metrics.nativeCpuS', 'no figure for the same outside a lab'],
+    ['for (const row of rows) row.repeats = 2', '3 repeats'],
+  ])('stays as it is after %s', (change, reason) => {
+    expect(written(change)).toEqual({
+      obstacle: expect.stringContaining(reason),
+      page: readFileSync(original, 'utf8'),
+    });
+  });
 });
 
 it.each(Object.entries(SAMPLES))('%s gives figures', (name, variants) => {

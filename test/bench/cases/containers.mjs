@@ -9,5 +9,5 @@ export async function run(_variant, { quick }) {
   const count = quick ? 100 : 1_000;
   const steps = [{ repeat: count, do: [{ host1: 'docker run -d busybox sleep 1d' }] }];
   const { cpuS, wallS, peakMb } = await measureScenario({ hosts: 1, steps });
-  return { startedPerSecond: count / wallS, cpuS, peakMb };
+  return { startedPerSecond: count / wallS, cpuS, wallS, peakMb };
 }

@@ -10,8 +10,9 @@ const QUICK = ['--quick', '--record', 'none'];
 const COLUMNS = ['--fault', 'kill,redeploy,power-loss', '--record', 'none'];
 const { NETREEL_BENCH_PROJECT: PROJECT } = process.env;
 
-export const variants = ['five services', 'twenty services', 'project', 'rules'];
+export const variants = ['three services', 'five services', 'twenty services', 'project', 'rules'];
 export const notes = {
+  'three services': 'an imitated nginx that balances over two others',
   'five services': 'an imitated nginx that balances over four others, beside the columns kill, redeploy and power-loss',
   'twenty services': 'the same with 19 others, beside five services',
   'project': 'the Compose project in NETREEL_BENCH_PROJECT, beside those columns',
@@ -21,13 +22,14 @@ export const needs = { limitMs: 3_600_000 };
 
 export async function run(variant, { quick }) {
   if (variant === 'rules') return shareOf(readdirSync(RULES).slice(0, quick ? 2 : undefined));
+  if (variant === 'three services') return drill(services(3), IMITATED, ['--quick']);
   if (variant === 'twenty services') {
     const [five, twenty] = [await drill(services(5), IMITATED, QUICK), await drill(services(20), IMITATED, QUICK)];
     return { ...twenty, timesFiveServices: twenty.cpuS / five.cpuS };
   }
   if (variant === 'project' && PROJECT === undefined) return { skipped: 'NETREEL_BENCH_PROJECT is not set' };
   const [fill, images] = variant === 'project' ? [copyOf(PROJECT), []] : [services(quick ? 2 : 5), IMITATED];
-  const own = await drill(fill, images, QUICK, ({ wallMs }) => ({ wallS: wallMs / 1000 }));
+  const own = await drill(fill, images, QUICK);
   const { cpuS: columnsCpuS } = await drill(fill, images, COLUMNS);
   return { ...own, columnsCpuS, shareOfColumns: own.cpuS / columnsCpuS };
 }

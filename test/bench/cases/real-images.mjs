@@ -50,7 +50,7 @@ const WORKS = {
 };
 export const variants = Object.keys(WORKS);
 export const notes = {
-  'initdb': "CPU time of netreel run that each initdb after the first adds; nativeMs: Debian's own initdb on a tmpfs",
+  'initdb': "CPU time of netreel run that each initdb after the first adds; nativeCpuS: Debian's initdb on a tmpfs",
   'idle etcd':
     'CPU time of netreel run that each minute of three members on an overlay adds, from the second to the fourth; '
     + 'dockerMs: the same members on a bridge of the engine that NETREEL_BENCH_DOCKER names',
@@ -96,11 +96,11 @@ export const measureBinary = (folder, line) =>
 
 async function initdb({ quick }) {
   const line = 'docker run --rm -u postgres -e TZ=UTC test/postgres initdb --auth=trust';
-  const { cpuS } = await measureEach(1, quick ? 2 : 4, (count) => realLab(onHost1(Array(count).fill(line))));
-  return { furtherMs: 1000 * cpuS, ...(existsSync(INITDB) && { nativeMs: nativeInitdbMs() }) };
+  const { cpuS } = await measureEach(1, quick ? 2 : 3, (count) => realLab(onHost1(Array(count).fill(line))));
+  return { cpuS, ...(existsSync(INITDB) && { nativeCpuS: nativeInitdbCpuS() }) };
 }
 
-function nativeInitdbMs() {
+function nativeInitdbCpuS() {
   const beforeUs = familyCpuUs();
   const folder = mkdtempSync('/dev/shm/netreel-bench-');
   chmodSync(folder, 0o777);
@@ -112,7 +112,7 @@ function nativeInitdbMs() {
   });
   rmSync(folder, { recursive: true });
   if (status !== 0) throw new Error(`initdb ended with ${status}`);
-  return (familyCpuUs() - beforeUs) / 1000;
+  return (familyCpuUs() - beforeUs) / 1e6;
 }
 
 /** Starts a member on the network `net`. */

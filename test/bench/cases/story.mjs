@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { homeIn, inCheckout, inScratchFolder, measureCommand } from '../lab/command.mjs';
 
-const SIZES = { '500 changes': 500, '5,000 changes': 5_000 };
+const SIZES = { '50 changes': 50, '500 changes': 500, '5,000 changes': 5_000 };
 const SECONDS_APART = 172;
 
 export const variants = Object.keys(SIZES);

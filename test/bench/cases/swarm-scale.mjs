@@ -2,7 +2,7 @@
 // long a minute of the lab's time takes afterwards.
 
 import { totalmem } from 'node:os';
-import { measureEach, measureScenario } from '../lab/command.mjs';
+import { inScratchFolder, measureCommand, measureEach, measureScenario, runScenario } from '../lab/command.mjs';
 import { SwarmLab } from '../lab/swarm.mjs';
 import { measure } from '../measure.mjs';
 
@@ -20,9 +20,11 @@ const sizes = {
 };
 
 const COMMAND = 'command';
+const SMALL = 'small';
 
-export const variants = [COMMAND, ...Object.keys(sizes)];
+export const variants = [SMALL, COMMAND, ...Object.keys(sizes)];
 export const notes = {
+  [SMALL]: 'netreel run of 20 hosts, 2 overlays and 1,000 tasks with their first minute, and netreel verify of it',
   deployed: '500 hosts, 100 overlays on 10 hosts each, 1,000 services of 100 tasks; recording off',
   [COMMAND]: 'the same as deployed, by netreel run: from boot until all tasks run, and what a minute more adds',
   redeployed: '25 hosts, one overlay, 100 services of 100 tasks, all replaced at once by `service update --force`; '
@@ -115,7 +117,8 @@ export function started(size) {
     peakResidentMb: process.resourceUsage().maxRSS / 1000, virtualSeconds: lab.now / 1e9 };
 }
 
-async function byCommand({ hosts, networks, tasks }) {
+/** From boot until all tasks run, and `minutes` more. */
+function scenarioOf({ hosts, networks, tasks }, minutes) {
   const pools = hosts / HOSTS_A_NETWORK;
   const lines = Array.from({ length: hosts }, (_, index) =>
     `docker node update --label-add pool=${index % pools} host${index + 1}`);
@@ -128,13 +131,23 @@ async function byCommand({ hosts, networks, tasks }) {
   }
   const allRun = { host1: `docker service ls | grep -c ' ${A_SERVICE}/${A_SERVICE} '`,
     expect: { stdout: String(tasks / A_SERVICE) }, within: `${PATIENCE_SECONDS}s` };
-  const steps = [...lines.map((host1) => ({ host1 })), allRun];
-  const { cpuS, whole } = await measureEach(0, 1, (minutes) =>
-    measureScenario({ hosts, 'think-time': '1ms', steps: [...steps, { wait: `${minutes}m` }] }));
+  const steps = [...lines.map((host1) => ({ host1 })), allRun, { wait: `${minutes}m` }];
+  return { hosts, 'think-time': '1ms', steps };
+}
+
+async function runAndVerify(folder, tasks) {
+  const { cpuS, wallS, peakMb } = await runScenario(folder, scenarioOf({ hosts: 20, networks: 2, tasks }, 1));
+  const verify = await measureCommand(folder, ['verify', 'last']);
+  return { cpuS, wallS, peakMb, verifyCpuS: verify.cpuS, verifyWallS: verify.wallS, verifyPeakMb: verify.peakMb };
+}
+
+async function byCommand(size) {
+  const { cpuS, whole } = await measureEach(0, 1, (minutes) => measureScenario(scenarioOf(size, minutes)));
   return { cpuSecondsStart: whole.cpuS - cpuS, cpuSecondsFirstMinute: cpuS, peakMb: whole.peakMb };
 }
 
 export function run(variant, { quick }) {
+  if (variant === SMALL) return inScratchFolder((folder) => runAndVerify(folder, quick ? 200 : 1_000));
   const size = sizes[variant === COMMAND ? 'deployed' : variant][quick ? 'quick' : 'full'];
   if (variant === COMMAND) return byCommand(size);
   if (variant === 'million') {

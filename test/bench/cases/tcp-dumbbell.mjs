@@ -34,13 +34,14 @@ function scenarioOf({ seconds, ...link }) {
 
 export async function run(variant, { quick }) {
   const link = { ...LINKS[variant], ...(quick && { seconds: 1 }) };
-  const { output, cpuS, wallS } = await measureScenario(scenarioOf(link));
+  const { output, cpuS, wallS, peakMb } = await measureScenario(scenarioOf(link));
   const reports = [...output.matchAll(/-([\d.]+) +sec .* (\d+) Kbits\/sec +receiver/g)];
   if (reports.length !== PAIRS.length) throw new Error(`${reports.length} clients reported`);
   const bytes = reports.reduce((sum, [, seconds, kilobits]) => sum + (seconds * kilobits * 1000) / 8, 0);
   return {
     cpuS,
     wallS,
+    peakMb,
     cpuUsPerPacket: (1e6 * cpuS * SEGMENT_BYTES) / bytes,
     megabitsPerSecond: (bytes * 8) / link.seconds / 1e6,
   };

@@ -26,6 +26,6 @@ export function run(variant, { quick }) {
     const traced = await measureCommand(folder, ['trace', 'app', 'db:5432', '--json'], { mayFind: true });
     const { cause } = jsonOf(traced);
     if (cause?.id !== 'loopback-listener') throw new Error(`the trace found ${cause?.text}`);
-    return { cpuS: traced.cpuS, wallS: traced.wallS };
+    return { cpuS: traced.cpuS, wallS: traced.wallS, peakMb: traced.peakMb };
   });
 }

@@ -1,4 +1,4 @@
-// Projects for the benches of the drill, and the CPU time of one drill after its `init`.
+// Projects for the benches of the drill, and the cost of one drill after its `init`.
 
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,11 +33,11 @@ export function drill(fill, initWords, words, summarise = () => ({})) {
     fill(folder);
     if (initWords) await measureCommand(folder, ['init', ...initWords]);
     const line = ['drill', '--parallel', '1', '--json', ...words];
-    const { output, cpuS } = await measureCommand(folder, line, { mayFind: true });
+    const { output, ...figures } = await measureCommand(folder, line, { mayFind: true });
     const report = JSON.parse(output);
     const { cells, profile = [] } = report;
     const allMs = profile.reduce((sum, { busyMs }) => sum + busyMs, 0);
     const shares = profile.map(({ part, busyMs }) => [`${part} %`, (100 * busyMs) / allMs]);
-    return { cpuS, cells: cells.length, ...Object.fromEntries(shares), ...(await summarise(report, folder)) };
+    return { ...figures, cells: cells.length, ...Object.fromEntries(shares), ...(await summarise(report, folder)) };
   });
 }
