@@ -9,7 +9,7 @@
 name: netreel-lab
 
 x-container: &container
-  image: netreel:0.8.0
+  image: netreel:0.9.0
   pull_policy: never
   network_mode: host
   read_only: true
