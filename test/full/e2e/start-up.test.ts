@@ -36,11 +36,11 @@ const command = (name: string): string => `packages/interfaces/cli/src/command/$
 
 describe.each([
   ['every command', [BEGIN], 22, ['cli', 'errors', 'lab', 'text']],
-  ['--help', [BEGIN, PROGRAM], 240, ['cli', 'commander', 'errors', 'kept-builds', 'lab', 'runtime', 'scenario',
+  ['--help', [BEGIN, PROGRAM], 240, ['cli', 'commander', 'errors', 'lab', 'runtime', 'scenario',
     'sim', 'text']],
   ['docker HOST ps', [BEGIN, command('docker')], 385, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
     'engine', 'errors', 'lab', 'patterns', 'sim', 'text']],
-  ['ls', [BEGIN, PROGRAM, command('ls')], 345, ['cli', 'commander', 'engine', 'errors', 'kept-builds', 'lab',
+  ['ls', [BEGIN, PROGRAM, command('ls')], 345, ['cli', 'commander', 'engine', 'errors', 'lab',
     'protocol', 'run-store', 'runtime', 'scenario', 'sim', 'text']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);

@@ -12,6 +12,7 @@ import {
   describeBuild,
   keptBuildOf,
   manifestOf,
+  otherBuildBehind,
   untrustedChecks,
   withRun,
 } from '@netreel/lab';
@@ -45,6 +46,13 @@ export async function handToPath(context: CommandContext, line: CommandLine, pat
   }
   launch(context, root, line, manifest, line.options.trust === true && version !== UNGUARDED.version);
   return true;
+}
+
+/** Throws the error again, unless it says that the run needs another build. */
+export async function handOverAfter(error: unknown, context: CommandContext, line: CommandLine): Promise<void> {
+  const other = otherBuildBehind(error);
+  if (other === undefined) throw error;
+  await handToKeptBuild(context, line, other.manifest, error as Error);
 }
 
 /** `refusal` is what this build answered; it stands if the run's build is not kept. */

@@ -1,7 +1,6 @@
 // Commands that re-execute a run. If another build recorded it, the whole command line goes to that build.
 
 import { type Command, Option } from 'commander';
-import { otherBuildBehind } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
 import type * as HandOver from '../command/hand-over.js';
 
@@ -26,10 +25,9 @@ export function onRecordingBuild<Given extends unknown[]>(
     try {
       await action(...given);
     } catch (error) {
-      const other = otherBuildBehind(error);
-      if (other === undefined || path !== undefined) throw error;
-      const { handToKeptBuild, lineOf } = await handOver();
-      await handToKeptBuild(context, lineOf(this), other.manifest, error as Error);
+      if (path !== undefined) throw error;
+      const { handOverAfter, lineOf } = await handOver();
+      await handOverAfter(error, context, lineOf(this));
     }
   };
 }
