@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { readScenarioFile } from '@netreel/scenario';
+import { readScenario, readScenarioFile } from '@netreel/scenario';
 import { runEmbedded } from '@netreel/lab';
 import { type CommandOptions, ROOT, SCENARIOS, TOUR, historyOf, scenarioNames,
   temporaryFolder } from '../../support/command.js';
@@ -82,4 +82,17 @@ describe.each(sample(files.map((file) => [basename(file), file]), ['tour.yaml'])
     const { history } = await runEmbedded({ ...scenario, lab }, 'other', undefined, () => undefined);
     expect(history).not.toBe(await usualHistory(file));
   });
+});
+
+it("iperf3's datagrams leave nothing in the data of a later run", async () => {
+  const historyWith = async (options: string) => {
+    const client = `iperf3 -c 192.168.65.11 -b 1M -l 1000 ${options}`;
+    const steps = [{ host1: 'iperf3 -s -1', background: true }, { host2: client }];
+    const scenario = readScenario('lab.yaml', JSON.stringify({ hosts: 2, steps }));
+    return (await runEmbedded(scenario, 'run', undefined, () => undefined)).history;
+  };
+  const before = await historyWith('-t 1');
+  await historyWith('-u -t 1');
+  expect(before).toMatch(/^sha256:/);
+  expect(await historyWith('-t 1')).toBe(before);
 });

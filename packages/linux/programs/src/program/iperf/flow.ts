@@ -12,9 +12,11 @@ const TCP_BLOCK_BYTES = 128 * 1024;
  * containers of one host nothing else would hold it back.
  */
 const MOST_BITS_PER_SECOND = 10_000_000_000;
-/** One buffer for all: what is sent is never looked at. */
+/** All streams of all labs send from this buffer. Its bytes enter histories, so nothing may write to it. */
 const BLOCK = new Uint8Array(TCP_BLOCK_BYTES);
-/** Nor is what is received. */
+/** Each datagram overwrites the whole header, and the rest stays zero. */
+const DATAGRAM = new Uint8Array(65_507);
+/** What is received is never looked at. */
 const SINK = new Uint8Array(64 * 1024);
 
 export interface Peer { readonly address: Address; readonly port: number }
@@ -100,8 +102,8 @@ export class Flow {
   private sendDatagram(now: SimTime): number {
     if (!this.udp!.writable()) return 0;
     this.packets++;
-    const count = Math.min(this.blockBytes, 65_507);
-    const payload = BLOCK.subarray(0, count);
+    const count = Math.min(this.blockBytes, DATAGRAM.length);
+    const payload = DATAGRAM.subarray(0, count);
     write32(payload, 0, Math.floor(now / SECOND));
     write32(payload, 4, Math.floor((now % SECOND) / MICROSECOND));
     write32(payload, 8, this.packets);
