@@ -12,6 +12,11 @@ describe('sizes', () => {
     expect(read('README.md').match(/\S+/g)!.length).toBeLessThan(1400);
   });
 
+  it('the README and the first page on drills have fewer than 2,000 words together', () => {
+    const words = ['README.md', 'docs/drills/README.md'].flatMap((page) => read(page).match(/\S+/g));
+    expect(words.length).toBeLessThan(2000);
+  });
+
   it('a package has one index.ts at most', () => {
     expectNone(
       members.flatMap(({ folder }) =>
