@@ -155,6 +155,25 @@ it('takes functions of a test', async () => {
   await lab.end();
 });
 
+it('excuses a member that lags for the functions of a test only under a fault in force', async () => {
+  const lab = await startLab({ defaults: 4, hosts: 1 });
+  const run = () => {
+    const log: object[] = [];
+    const keptBy = (target) => (target === 'stuck' ? log.slice(0, 5) : log);
+    const subscriptions = {
+      publish: { call: ({ value }) => log.push({ id: log.length + 1, value }), position: '.' },
+      subscribe: { call: ({ after, target }) => keptBy(target).slice(Number(after)), position: '.id', value: '.value' },
+    };
+    return lab.workload({ ...SHORT, to: ['current', 'stuck'], calibrate: false, subscriptions });
+  };
+  await lab.host('host1').run('docker run -d --name idle busybox sleep 1d');
+  await lab.fault({ kill: 'idle' });
+  await expect(run()).rejects.toThrow(/lost tail: .* on stuck/);
+  await lab.fault({ loss: '1%' });
+  await run();
+  await lab.end();
+});
+
 it(
   'finds the missing deletion of etcd 3.4.23',
   async () => {

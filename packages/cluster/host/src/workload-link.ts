@@ -3,9 +3,9 @@
 
 import type { EngineTables } from '@netreel/engine';
 import type { LoadListener, ReadOrder, WorkloadLink } from '@netreel/process';
-import { type AnyRecord, type Machine, NEVER, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
+import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
-import { hasTrait } from './fault/effects/all.js';
+import { endsOf } from './fault/effects/all.js';
 import { containersEvenIfStopped } from './fault/named.js';
 import type { FaultRule } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
@@ -38,9 +38,7 @@ export class NodeWorkloads implements WorkloadLink {
   }
 
   faultEnds(): readonly SimTime[] {
-    const isOver = (rule: FaultRule): boolean =>
-      rule.until === NEVER && ('workload' in rule.effect || hasTrait(rule, 'isMomentary'));
-    return [...this.faults.values()].filter((rule) => !isOver(rule)).map(({ until }) => until);
+    return endsOf([...this.faults.values()]);
   }
 
   isDeferred(workload: string): boolean {
