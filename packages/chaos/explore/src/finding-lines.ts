@@ -30,7 +30,7 @@ export function findingLines(finding: Finding): string[] {
     ...(unfinished !== undefined && unfinished !== 'shrinking'
       ? [`  as found: ${AS_FOUND[unfinished]}`]
       : causes.length === 0
-        ? ['  no known bug explains it: it also fails with all of them fixed']
+        ? ['  no known bug of Docker explains it: it also fails with all of them fixed']
         : []),
     ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),
     ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
