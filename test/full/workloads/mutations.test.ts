@@ -2,7 +2,7 @@
 // harm passes, however the scenario's fault ends. CI tries each harm and each ending once, and a release all pairs.
 // Each slip of the scenario's author is named as such, and none as a loss.
 
-import { sample } from '../../support/extent.js';
+import { itInRelease, sample } from '../../support/extent.js';
 import { PASSES, setUp, verdictOfScenario } from './both-ways.js';
 import { SLIPS, SOUND } from './slips.js';
 import { ENDINGS, LATER_EVENTS, NOT_ENDED, POLLS } from './replicated/endings.js';
@@ -14,11 +14,16 @@ interface Harm {
   /** Alternatives are separated by `|`. */
   readonly kind: string;
   readonly needs?: Trial['later'];
+  readonly needsReads?: true;
+  readonly isCuredBy?: string;
 }
 
 const { HARMS } = jest.requireActual<{ HARMS: Record<string, Harm> }>('./replicated/harms.cjs');
 const harms = Object.entries(HARMS);
 const endings = Object.entries(ENDINGS);
+
+const PASSED = /^[1-9]\d* acknowledged .*; the answers through .* agreed for 3\ds$/;
+const failureOf = (kind: string) => new RegExp(`^(${kind}): `);
 
 const SENDERS = ['box', 'host2', 'router'];
 const inTurn = <T>(choices: readonly T[], turn: number): T => choices[turn % choices.length]!;
@@ -30,19 +35,28 @@ function rowOf<Expected>(subject: string, trial: Trial, expected: Expected): [st
 }
 
 describe('a harm fails', () => {
-  const rows = harms.map(([harm, { data, keys, kind, needs }], row) =>
+  const rows = harms.map(([harm, { data, keys, kind, needs, needsReads, isCuredBy }], row) =>
     endings.map(([name, ending], column) => {
       const turn = 3 * row + column + Math.floor(row / endings.length);
       const later = needs ?? inTurn(['nothing', 'a wait'] as const, Math.floor(turn / 3));
-      const hasGroup = data === 'set' && keys === undefined && (row + 2 * column) % 4 < 2;
+      const hasGroup = data === 'set' && keys === undefined && !needsReads && (row + 2 * column) % 4 < 2;
       const trial = { harm, data, keys, ending, later, from: inTurn(SENDERS, turn), hasGroup };
-      return rowOf(`${harm}; ended by ${name}`, trial, kind);
+      return rowOf(`${harm}; ended by ${name}`, trial, name === isCuredBy ? PASSED : failureOf(kind));
     }),
   );
 
   const keptInCi = rows.map((pairs, row) => inTurn(pairs, row)[0]);
-  it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, kind) => {
-    expect((await verdictOf(trial)).detail).toMatch(new RegExp(`^(${kind}): `));
+  it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, expected) => {
+    expect((await verdictOf(trial)).detail).toMatch(expected);
+  });
+
+  itInRelease.each([
+    ['a dirty read that vanishes', PASSED],
+    ['a replica without an unacknowledged write', failureOf('copies differ')],
+  ])('%s is no lost write of a group, whose clients never read', async (harm, expected) => {
+    const ending = ENDINGS['lift']!;
+    const { detail } = await verdictOf({ harm, data: 'set', ending, later: 'nothing', from: 'host2', hasGroup: true });
+    expect(detail).toMatch(expected);
   });
 });
 
@@ -61,7 +75,7 @@ describe('the store without harm passes', () => {
   it.each(sample(rows.flat(), keptInCi))('%s', async (_, trial, caveats) => {
     const verdict = await verdictOf(trial);
     expect(verdict).toMatchObject({ isHeld: true, targets: ADDRESSES.slice(0, trial.ending.isEndless ? 2 : 3) });
-    expect(verdict.detail).toMatch(/^[1-9]\d* acknowledged .*; the answers through .* agreed for 3\ds$/);
+    expect(verdict.detail).toMatch(PASSED);
     expect(verdict.caveats.filter((each) => !each.startsWith('no client operation ran during this fault: '))).toEqual(
       caveats.map((each) => expect.stringContaining(each) as string),
     );

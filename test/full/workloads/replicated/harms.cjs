@@ -1,6 +1,7 @@
 // What replicated stores do wrong. Each harm has the data that shows it, the kind of failure that it deserves, and
 // under n1 (the leader) or n2 (a follower) what it does to that member. A harm that `needs` a later event has no
-// effect without it.
+// effect without it, and none with the ending that `isCuredBy` names. One that `needsReads` is a loss only if a client
+// has read the value, which those of a group never do.
 'use strict';
 
 const fs = require('node:fs');
@@ -81,6 +82,8 @@ const HARMS = {
     data: 'list',
     kind: LOST,
     needs: 'a crash',
+    // The clean stop saves all writes, and the clients have finished before the leader is back.
+    isCuredBy: 'the end of a restart',
     n1(member) {
       const persist = member.persist.bind(member);
       member.persist = () => undefined;
@@ -98,7 +101,12 @@ const HARMS = {
       }),
   },
   'an acknowledgement without a write': { data: 'set', kind: LOST, n1: atSecondWrite(() => 200) },
-  'a dirty read that vanishes': { data: 'set', kind: LOST, n1: both(unacknowledged, rewrites(15, acknowledgedOnly)) },
+  'a dirty read that vanishes': {
+    data: 'set',
+    kind: LOST,
+    needsReads: true,
+    n1: both(unacknowledged, rewrites(15, acknowledgedOnly)),
+  },
   'a dirty increment that vanishes': {
     data: 'counter',
     kind: LOST,
@@ -160,6 +168,7 @@ const HARMS = {
   'a replica without an unacknowledged write': {
     data: 'set',
     kind: LOST,
+    needsReads: true,
     n1: unacknowledged,
     n2: miscopies(0, acknowledgedOnly),
   },
