@@ -29,9 +29,9 @@ const workloadOf = (client: string, more: object) => ({
   ...more,
 });
 
-/** A step whose output is the workload's history. It has to match the pattern. */
+/** A step whose output is the workload's history. Its own name keeps it from getting the orders for a checked one. */
 const historyOf = (workload: object, pattern: string) => ({
-  router: `${readCheckedWorkload(workload, false).command} | cat`,
+  router: `${readCheckedWorkload({ ...workload, name: 'raw' }, false).command} | cat`,
   expect: { stdout: `/${pattern}/` },
 });
 
