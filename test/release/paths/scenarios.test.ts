@@ -1,0 +1,7 @@
+// The tour, the shop and the files of `scenarios` have one result on every path.
+
+import { describePaths, scenariosIn } from '../../full/examples/paths.js';
+
+const FOLDERS = ['examples/shop', 'scenarios/explore', 'scenarios/failures', 'scenarios/gallery'];
+
+describePaths(['tour.yaml', ...FOLDERS.flatMap(scenariosIn)]);

@@ -1,0 +1,5 @@
+// The experiments on real servers have one result on every path.
+
+import { IMAGES, describePaths, scenariosIn } from '../../full/examples/paths.js';
+
+describePaths(scenariosIn('examples/experiments').filter((file) => file in IMAGES));
