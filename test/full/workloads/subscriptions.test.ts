@@ -11,6 +11,8 @@ import { PASSES, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js'
 const SLOW_MS = 600_000;
 const SHORT = { for: '2s', settle: '0s', recover: '1s' } as const;
 const CRASH = { fault: { kill: 'db', for: '300ms', restore: true } };
+/** The first message of the host spends it. */
+const SPENT = { drop: 1, from: 'host1' };
 const folder = temporaryFolder();
 
 async function call(words, image?) {
@@ -77,9 +79,8 @@ it(
       const steps = [{ host1: 'docker run -d --name idle busybox sleep 1d' }, { workload }, ...faults];
       return (await call(['run', onFeedServer(steps)])).stdout;
     };
-    expect(await outputWith({ fault: { surge: 'feed', operations: 5 } }, { fault: { kill: 'idle' } })).toMatch(
-      /✗ exactly-once of feed: lost tail: .* on stuck/,
-    );
+    const over = [{ surge: 'feed', operations: 5 }, { kill: 'idle' }, SPENT].map((fault) => ({ fault }));
+    expect(await outputWith(...over)).toMatch(/✗ exactly-once of feed: lost tail: .* on stuck/);
     expect(await outputWith({ fault: { loss: '1%' } })).toMatch(/lagged while a fault lasted[^]*✓ exactly-once/);
   },
   SLOW_MS,
@@ -156,7 +157,7 @@ it('takes functions of a test', async () => {
 });
 
 it('excuses a member that lags for the functions of a test only under a fault in force', async () => {
-  const lab = await startLab({ defaults: 4, hosts: 1 });
+  const lab = await startLab({ defaults: 4, hosts: 2 });
   const run = () => {
     const log: object[] = [];
     const keptBy = (target) => (target === 'stuck' ? log.slice(0, 5) : log);
@@ -168,9 +169,13 @@ it('excuses a member that lags for the functions of a test only under a fault in
   };
   await lab.host('host1').run('docker run -d --name idle busybox sleep 1d');
   await lab.fault({ kill: 'idle' });
+  await lab.fault(SPENT);
+  await lab.host('host1').run('ping -c 2 host2');
   await expect(run()).rejects.toThrow(/lost tail: .* on stuck/);
+  const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
   await lab.fault({ loss: '1%' });
   await run();
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/stuck .* lagged while a fault lasted/));
   await lab.end();
 });
 

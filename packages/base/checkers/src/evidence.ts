@@ -27,6 +27,10 @@ export interface Span {
 export const overlaps = ({ start, end }: ClientOperation, { from, until }: Span): boolean =>
   start <= until && end >= from;
 
+/** When the clients' last operation of their work ended. */
+export const workEndOf = ({ operations }: ClientHistory): number =>
+  operations.reduce((latest, { end, phase }) => (phase ? latest : Math.max(latest, end)), 0);
+
 /** The final reads that were answered, or what the data type has in their place. */
 export function finalAnswersOf({ data, operations }: ClientHistory): ClientOperation[] {
   const { isFinal } = DATA_TYPES[data];

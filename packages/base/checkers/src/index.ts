@@ -9,7 +9,15 @@ export { findChangedSum } from './conserved-sum.js';
 export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS, changesOf } from './data-types/all.js';
 export type { ChangeName, CheckName, DataTypeName } from './data-types/all.js';
 export { counted, hasResult, leavesChange } from './data-types/data-type.js';
-export { type Evidence, type Span, evidenceOf, finalAnswersOf, overlaps, silentTargetsOf } from './evidence.js';
+export {
+  type Evidence,
+  type Span,
+  evidenceOf,
+  finalAnswersOf,
+  overlaps,
+  silentTargetsOf,
+  workEndOf,
+} from './evidence.js';
 export { elleHistoryOf } from './elle.js';
 export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';

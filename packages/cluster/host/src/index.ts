@@ -23,7 +23,7 @@ export { GOSSIP_PORT, channelOf } from './control/channel.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
 export type { Activity, ActivityObserver } from './fault/activity.js';
 export { STRUCK_SUFFIX } from './fault/rule.js';
-export { declarationOf, endsOf, hasTrait, isAboutTraffic, strikesAlways } from './fault/effects/all.js';
+export { declarationOf, hasTrait, isAboutTraffic, strikesAlways } from './fault/effects/all.js';
 export { isFrom, isOnPath, subnetOf } from './fault/match.js';
 export type { FaultRule, InsideMatch, TrafficMatch } from './fault/rule.js';
 export type { FaultEffect, MachineEffect, NameEffect, TrafficEffect } from './fault/effects/all.js';

@@ -5,7 +5,6 @@ import type { EngineTables } from '@netreel/engine';
 import type { LoadListener, ReadOrder, WorkloadLink } from '@netreel/process';
 import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
-import { endsOf } from './fault/effects/all.js';
 import { containersEvenIfStopped } from './fault/named.js';
 import type { FaultRule } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
@@ -38,7 +37,7 @@ export class NodeWorkloads implements WorkloadLink {
   }
 
   faultEnds(): readonly SimTime[] {
-    return endsOf([...this.faults.values()]);
+    return [...this.faults.values()].map(({ until }) => until);
   }
 
   isDeferred(workload: string): boolean {

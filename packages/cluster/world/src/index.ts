@@ -4,6 +4,7 @@ export { WindowPlanner } from './window.js';
 export type { Window } from './window.js';
 export { isAnswer, isAnswerEvent, isCrash, isLastAnswer, isOfHostFiles } from './operator.js';
 export type { Operator, Order } from './operator.js';
+export { CountedRules } from './counted-rules.js';
 export { DatedOperator } from './dated-operator.js';
 export { RecordedOperator } from './recorded-operator.js';
 export { ForkedOperator, sideBySide } from './forked-operator.js';

@@ -69,7 +69,7 @@ const plainStage =
 
 export class Driver {
   readonly operator: LabOperator;
-  readonly happenings = new Happenings();
+  readonly happenings: Happenings;
   private isClosed = false;
   private readonly maker: NodeMaker;
   private readonly world: World;
@@ -91,6 +91,7 @@ export class Driver {
   ) {
     const { lab, images } = planned;
     this.lab = lab;
+    this.happenings = new Happenings(lab);
     const debugging = new OpenDebugging(lab, () => this.maker.nodes);
     this.stage = (stageOf ?? plainStage(planned))(
       {

@@ -1,8 +1,8 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
-import { type AnyRecord, NEVER, hasSetting, recordOf } from '@netreel/sim';
+import { type AnyRecord, NEVER, type SimTime, hasSetting, recordOf } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { type FaultRule, endsOf, hostInputs, lineWith, serviceNamesOf } from '@netreel/host';
+import { hostInputs, lineWith, serviceNamesOf } from '@netreel/host';
 import { traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
 import { ReportRedaction } from '@netreel/share';
@@ -29,7 +29,7 @@ import { type WorkloadResult, Workloads } from './workloads/workloads.js';
 export class Lab implements AsyncDisposable {
   /** All hosts, in the order in which they were named. */
   readonly hosts: readonly Host[];
-  private readonly faults = new Map<string, readonly FaultRule[]>();
+  private readonly faults = new Map<string, SimTime>();
   /** What somebody may still wait for. */
   private readonly pending = new Set<{ readonly promise?: Promise<unknown> }>();
   /** With the host of outside services. */
@@ -68,7 +68,7 @@ export class Lab implements AsyncDisposable {
       driver,
       limitNs: planned.limitNs,
       pass: (ns) => this.pass(ns),
-      faultEnds: () => endsOf([...this.faults.values()].flat()).filter((end) => end > driver.operator.until),
+      faultEnds: () => [...this.faults.values()].filter((end) => end > driver.operator.until),
       nodeOf: (host) => planned.lab.nodes.findIndex(({ name }) => name === this.host(host).name),
     });
   }
@@ -132,17 +132,18 @@ export class Lab implements AsyncDisposable {
     const step = readFault(words, `fault-${this.faultCount + 1}`, this.planned.lab, this.workloads.groups);
     const id = words.id ?? `fault-${this.faultCount + 1}`;
     const { operator } = this.driver;
-    if (this.faults.get(id)?.some(({ until }) => until > operator.until)) {
+    if ((this.faults.get(id) ?? 0) > operator.until) {
       throw new UserError(EXIT.wrong, `fault.id: fault ${id} already exists; lift it first`);
     }
     this.faultCount++;
     const reads = this.workloads.beforeFault();
     if (reads !== undefined) await reads;
-    const aimed = step.leader === undefined ? step.rules : await this.workloads.aimAtLeader(step);
+    const rules = step.leader === undefined ? step.rules : await this.workloads.aimAtLeader(step);
     const until = step.forNs === undefined ? NEVER : operator.soonest + step.forNs;
-    const rules = aimed.map((rule) => ({ ...rule, until }));
-    this.faults.set(id, rules);
-    await this.orderEverybody(rules.map((rule) => recordOf(hostInputs, { type: 'FaultOrdered', rule })));
+    this.faults.set(id, until);
+    await this.orderEverybody(
+      rules.map((rule) => recordOf(hostInputs, { type: 'FaultOrdered', rule: { ...rule, until } })),
+    );
     const lift = async (): Promise<void> => {
       if (this.ending !== undefined || !this.faults.delete(id)) return;
       await this.orderEverybody(rules.map((rule) => recordOf(hostInputs, { type: 'FaultLifted', id: rule.id })));

@@ -139,7 +139,7 @@ export type LoadListener = (load: AddedLoad, isInForce: () => boolean) => void;
 
 /** What a checked workload learns of the lab and tells it. */
 export interface WorkloadLink {
-  /** When each fault in force will end, by the lab's clock. Added load and a single strike count only with an end. */
+  /** When each fault in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
   /** Whether a scenario holds back the final reads of this workload. */
   isDeferred(workload: string): boolean;

@@ -34,10 +34,11 @@ const CLIENTS_ENDED: Cutoff = { at: Infinity, reason: 'its clients were ended' }
 const TORN_DOWN: Cutoff = { at: Infinity, reason: 'no target answered any more' };
 
 export function judgeWorkload(
-  recorded: ClientHistory,
+  history: ClientHistory,
   question: HistoryQuestion,
   circumstances: Circumstances,
 ): WorkloadVerdict {
+  const recorded = DATA_TYPES[history.data].excuse?.(history, circumstances.faults) ?? history;
   const excuses = new Excuses(recorded, circumstances);
   const verdict = recorded.operations.some((each) => followsWork(each) && isAnsweredRead(each))
     ? new Aftermath(recorded, question, circumstances, excuses).verdict()

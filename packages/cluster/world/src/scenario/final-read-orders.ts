@@ -4,6 +4,7 @@
 import { disturbs } from '@netreel/checkers';
 import { hostEvents, hostInputs } from '@netreel/host/records';
 import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay, isRecord, recordOf } from '@netreel/sim';
+import { CountedRules } from '../counted-rules.js';
 import { type Order, isCrash } from '../operator.js';
 import type { CommandStep, FaultStep, Scenario, Step, StepResult } from './spec.js';
 
@@ -33,8 +34,7 @@ export class FinalReadOrders {
   readonly spentAt: Record<string, SimTime> = {};
   /** The rules with a count that are in force, and those of their named senders that still count. */
   private readonly counted = new Map<string, { readonly senders: Set<number>; readonly isTimed: boolean }>();
-  /** By the id of a counted rule that names no sender: the hosts on which it is still in force. */
-  private readonly unspent = new Map<string, Set<number>>();
+  private readonly unspent: CountedRules;
   /** When containers ended that their restart policies started again. */
   readonly crashes: SimTime[] = [];
   /** The coming moments between steps, each with the index of the step that follows it. */
@@ -49,7 +49,9 @@ export class FinalReadOrders {
   constructor(
     private readonly scenario: Scenario,
     private readonly stepsEndAt: () => SimTime,
-  ) {}
+  ) {
+    this.unspent = new CountedRules(scenario.lab.nodes);
+  }
 
   /** Those of this scenario, and of the runs that it was forked off. */
   get all(): RunningWorkload[] {
@@ -92,10 +94,10 @@ export class FinalReadOrders {
   }
 
   faultBegan({ rules, forNs }: FaultStep): void {
-    for (const { id, from, inside } of rules.filter(({ count }) => count > 0)) {
+    for (const rule of rules.filter(({ count }) => count > 0)) {
+      const { id, from } = rule;
       const senders = this.scenario.lab.nodes.flatMap(({ name }, node) => (from.includes(name) ? node : []));
-      const hosts = this.scenario.lab.nodes.flatMap(({ kind }, node) => (kind === 'host' ? node : []));
-      if (from.length === 0 && inside === undefined) this.unspent.set(id, new Set(hosts));
+      this.unspent.add(rule);
       this.counted.set(id, { senders: new Set(senders), isTimed: forNs !== undefined });
     }
   }
@@ -115,14 +117,12 @@ export class FinalReadOrders {
   }
 
   private faultRemoved(node: number, id: string, at: SimTime): void {
-    const [senders, hosts] = [this.counted.get(id)?.senders, this.unspent.get(id)];
-    hosts?.delete(node);
-    if (hosts?.size === 0) this.spentAt[id] ??= at;
-    // Each sender has a count of its own. Where the rule names none, some may never send such a message.
+    if (this.unspent.removeOn(node, id)) this.spentAt[id] = at;
+    // Where the rule names no sender, some hosts may never send such a message.
+    const senders = this.counted.get(id)?.senders;
     senders?.delete(node);
     if (senders?.size !== 0) return;
     this.counted.delete(id);
-    if (hosts === undefined) this.spentAt[id] = at;
     this.holdUntil(at + Underlay.of(this.scenario.lab).lookaheadNs);
   }
 

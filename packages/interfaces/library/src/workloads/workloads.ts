@@ -233,7 +233,9 @@ export class Workloads {
   private judge({ clients, question, source }: Workload): Partial<WorkloadVerdict> {
     const history = clients.history();
     if (typeof history === 'string') return { anomaly: { kind: 'no history', detail: history, operations: [] } };
-    const { faults, commands, crashes } = this.lab.driver.happenings;
+    const { happenings } = this.lab.driver;
+    const { commands, crashes } = happenings;
+    const faults = happenings.faultSpansOf(history);
     const otherWorkloads = this.all.flatMap((other) => {
       const theirs = other.clients !== clients && other.clients.history();
       return typeof theirs === 'object' ? [{ history: theirs, source: other.source }] : [];

@@ -9,6 +9,7 @@ import {
   finalAnswersOf,
   overlaps,
   silentTargetsOf,
+  workEndOf,
 } from '@netreel/checkers';
 import { describeFault, hasTrait } from '@netreel/host';
 import { NEVER, SECOND, formatTime, writeDuration } from '@netreel/sim';
@@ -26,8 +27,8 @@ export interface FaultSpan extends Span {
 export const faultText = ({ rules }: FaultStep): string =>
   rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
 
-export function faultSpansOf({ roundNs, operations }: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
-  const workEndsAt = operations.reduce((latest, { end, phase }) => (phase ? latest : Math.max(latest, end)), 0);
+export function faultSpansOf(history: ClientHistory, results: readonly StepResult[]): FaultSpan[] {
+  const workEndsAt = workEndOf(history);
   const spentAt = new Map(results.flatMap((result) => Object.entries(result.spentAt ?? {})));
   return results.flatMap((result) => {
     const { step, startedAt: from } = result;
@@ -39,7 +40,7 @@ export function faultSpansOf({ roundNs, operations }: ClientHistory, results: re
       // Added load ends with the clients' work.
       step.rules.every(({ effect }) => 'workload' in effect) ? workEndsAt : NEVER,
     );
-    return [{ text: faultText(step), isBrief, from, until: isBrief ? from + roundNs : until }];
+    return [{ text: faultText(step), isBrief, from, until: isBrief ? from + history.roundNs : until }];
   });
 }
 

@@ -1,6 +1,5 @@
 // All effects, and the questions that their declarations answer.
 
-import { NEVER, type SimTime } from '@netreel/sim';
 import type { FaultRule } from '../rule.js';
 import { CLOCK_EFFECTS, type ClockEffect } from './clocks.js';
 import { CONTAINER_EFFECTS, type ContainerEffect } from './containers.js';
@@ -39,12 +38,6 @@ export function hasTrait({ effect }: FaultRule, name: TraitName): boolean {
   const trait = declarationOf(effect)[name];
   return trait === true || trait?.(effect) === true;
 }
-
-/** When each rule will end. A single strike and added load end by themselves, so they count only with a stated end. */
-export const endsOf = (rules: readonly FaultRule[]): SimTime[] =>
-  rules
-    .filter((rule) => rule.until !== NEVER || !('workload' in rule.effect || hasTrait(rule, 'isMomentary')))
-    .map(({ until }) => until);
 
 /** Whether it strikes messages, and not machines or names. */
 export const isAboutTraffic = (rule: FaultRule): rule is FaultRule & { readonly effect: TrafficEffect } =>

@@ -56,7 +56,6 @@ export class FinalReconnection implements LastReads {
       if (due.length === 0 || (runtime.now() >= until && pass >= count)) break;
       yield* runtime.sleep(RETRY_NS);
     }
-    if (runtime.faultEnds().length > 0) this.excuseCutOff(due.filter((reader) => this.auditors.includes(reader)));
     const audits = this.auditors.flatMap((reader) => attempts.get(reader)!);
     if (audits.some(isAccepted)) return undefined;
     return { kind: 'no final read', detail: `no target took a subscription in the end: ${audits.at(-1)!.reason!}` };
@@ -69,17 +68,5 @@ export class FinalReconnection implements LastReads {
       attempts.get(reader)!.push(...(yield* reader.subscribe(own, { until: NEVER, patienceNs: feed.plan.timeoutNs })));
       if (!auditors.includes(reader)) reader.moveOn();
     };
-  }
-
-  /** A fault without an end may keep a member from the events that another one has. */
-  private excuseCutOff(lagging: readonly Reader[]): void {
-    if (lagging.length === this.auditors.length) return;
-    for (const reader of lagging) {
-      const all = this.attempts.get(reader)!;
-      this.attempts.set(
-        reader,
-        all.map((each) => ({ reason: 'It lagged while a fault lasted', ...each, outcome: 'unknown' })),
-      );
-    }
   }
 }
