@@ -16,6 +16,9 @@ const { parseDocument } = createRequire(join(ROOT, 'packages/labs/scenario/packa
 export const MIXED = 'test/full/examples/mixed';
 export const TRIALS = 'test/support/images/trials';
 
+/** Over processes each window is an exchange on NATS, so half a minute of bulk TCP can take a quarter of an hour. */
+const PATH_LIMIT_MS = 3_600_000;
+
 /** The test image of each scenario that needs one. The trials include the examples that are only lists of steps. */
 export const IMAGES: Readonly<Record<string, string>> = {
   [`${MIXED}/real-image.yaml`]: 'musl',
@@ -109,7 +112,7 @@ export function describePaths(files: readonly string[]): void {
       });
       afterAll(() => rmSync(homes, { recursive: true, force: true }));
 
-      it.each(Object.entries(PATHS))('%s', (_, follow) => follow(subject));
+      it.each(Object.entries(PATHS))('%s', (_, follow) => follow(subject), PATH_LIMIT_MS);
     });
   });
 }
