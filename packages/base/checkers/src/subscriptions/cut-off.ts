@@ -4,14 +4,13 @@ import type { Span } from '../evidence.js';
 import type { ClientHistory, ClientOperation } from '../history.js';
 import { laggingReadersOf } from './check.js';
 
-/** Makes the final subscription of each such member unknown. */
+/** Makes the final subscriptions that lag on such a member unknown. */
 export function excuseCutOffMembers(history: ClientHistory, faults: readonly Span[]): ClientHistory {
   const { operations, feed } = history;
   // An auditor is a reader that begins after the work, and stays on one member.
   const workers = new Set(operations.filter(({ phase }) => phase === undefined).map(({ client }) => client));
-  const audits = operations.filter(
-    ({ phase, outcome, client }) => phase === 'final' && outcome === 'ok' && !workers.has(client),
-  );
+  const finals = operations.filter(({ phase, outcome }) => phase === 'final' && outcome === 'ok');
+  const audits = finals.filter(({ client }) => !workers.has(client));
   const metFault = ({ client, end }: ClientOperation): boolean => {
     const { start } = operations.find((each) => each.client === client)!;
     return faults.some(({ from, until }) => from <= end && until > Math.max(from, start));
@@ -20,7 +19,8 @@ export function excuseCutOffMembers(history: ClientHistory, faults: readonly Spa
   if (disturbed.length === 0) return history;
   const lagging = laggingReadersOf(operations, feed!);
   if (audits.every(({ client }) => lagging.has(client))) return history;
-  const excused = new Set(disturbed.filter(({ client }) => lagging.has(client)));
+  const cutOff = new Set(disturbed.filter(({ client }) => lagging.has(client)).map(({ target }) => target));
+  const excused = new Set(finals.filter(({ client, target }) => lagging.has(client) && cutOff.has(target)));
   return {
     ...history,
     operations: operations.map((each) =>
