@@ -49,3 +49,4 @@ export { findWrongEvents, laggingReadersOf } from './subscriptions/check.js';
 export { deletionOf, eventOf } from './subscriptions/feed-log.js';
 export { isNumeric } from './subscriptions/positions.js';
 export { ISOLATION_LEVELS, type IsolationLevel, findIsolationAnomaly } from './transactions/isolation.js';
+export type { Doubt, Verdict } from './verdict.js';

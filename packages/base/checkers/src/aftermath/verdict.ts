@@ -10,11 +10,14 @@ import type { ClientHistory, ClientOperation } from '../history.js';
 import { type HistoryQuestion, judgeClientHistory } from '../judge.js';
 import { findLostWrites } from '../lost-writes.js';
 import { findSlip } from '../slips.js';
+import { PASSED, type Verdict, failed, undecided } from '../verdict.js';
 import type { Circumstances } from './circumstances.js';
 import { Excuses, isEmpty } from './excuses.js';
 import { type KeyHistory, followsWork, keyHistoriesOf } from './key-history.js';
 
-export interface WorkloadVerdict {
+export type WorkloadVerdict = Verdict & Omit<Judged, 'anomaly'>;
+
+interface Judged {
   /** Without the reads that do not count. */
   readonly history: ClientHistory;
   readonly anomaly: Anomaly | undefined;
@@ -51,7 +54,17 @@ export function judgeWorkload(
     isCalm: (span) => excuses.isCalm(span),
     recoverNs: circumstances.source.recoverNs,
   });
-  return slip === undefined ? verdict : { ...verdict, anomaly: slip };
+  const { anomaly: found, ...rest } = verdict;
+  const anomaly = slip ?? found;
+  if (anomaly?.kind === 'undecided') {
+    const doubt = { reason: 'the checker gave up', remedy: 'use more keys or fewer clients', isTolerated: false };
+    return { ...rest, ...undecided(anomaly, doubt) };
+  }
+  if (anomaly !== undefined) return { ...rest, ...failed(anomaly) };
+  if (!recorded.isInterrupted) return { ...rest, ...PASSED };
+  const unsettled = { kind: 'not settled', detail: 'the last reads had not settled', operations: [] };
+  const doubt = { reason: CLIENTS_ENDED.reason, remedy: 'keep their container running', isTolerated: true };
+  return { ...rest, ...undecided(unsettled, doubt) };
 }
 
 class Aftermath {
@@ -77,7 +90,7 @@ class Aftermath {
     this.keys = keyHistoriesOf(this.history);
   }
 
-  verdict(): WorkloadVerdict {
+  verdict(): Judged {
     const end = this.earlyEnd();
     const ends = this.cutoffsBy(({ key }) => this.takeovers.get(key) ?? end);
     const whole = this.judgeUntil(ends);
@@ -145,7 +158,7 @@ class Aftermath {
     return judgeClientHistory({ ...history, operations }, this.question);
   }
 
-  private judgeUntil(cutoffs: Cutoffs): WorkloadVerdict {
+  private judgeUntil(cutoffs: Cutoffs): Judged {
     const endOf = new Map([...cutoffs].map(([{ key }, { at }]) => [key, at]));
     const finalReads = new Set([...cutoffs].flatMap(([key, { at }]) => this.finalReadsBefore(key, at)));
     const operations = this.history.operations.flatMap((each): ClientOperation[] => {

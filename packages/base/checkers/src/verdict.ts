@@ -1,0 +1,31 @@
+// The three results of a check.
+
+import type { Anomaly } from './anomaly.js';
+
+export type Verdict =
+  | { readonly verdict: 'passed'; readonly anomaly?: undefined }
+  | { readonly verdict: 'failed'; readonly anomaly: Anomaly }
+  | ({ readonly verdict: 'undecided'; readonly anomaly: Anomaly } & Doubt);
+
+/** Why an anomaly neither fails its check nor lets it pass. */
+export interface Doubt {
+  /** A clause such as `step 6 reached a server and restarted a container`. */
+  readonly reason: string;
+  /** What the user can do to get a decision, as a clause in the imperative. */
+  readonly remedy: string;
+  /** Files with `defaults` below 5 exit with 0 in spite of it. */
+  readonly isTolerated: boolean;
+}
+
+export const PASSED: Verdict = { verdict: 'passed' };
+
+export const failed = (anomaly: Anomaly): Verdict => ({ verdict: 'failed', anomaly });
+
+export const undecided = (anomaly: Anomaly, doubt: Doubt): Verdict => ({ verdict: 'undecided', anomaly, ...doubt });
+
+/** The first of the gravest verdicts: a failure outranks a doubt, and a doubt outranks a pass. */
+export function worstOf(verdicts: readonly Verdict[]): Verdict {
+  const rankOf = (each: Verdict): number =>
+    each.verdict === 'undecided' ? (each.isTolerated ? 1 : 2) : each.verdict === 'failed' ? 3 : 0;
+  return verdicts.reduce((worst, each) => (rankOf(each) > rankOf(worst) ? each : worst), PASSED);
+}
