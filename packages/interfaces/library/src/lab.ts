@@ -65,6 +65,7 @@ export class Lab implements AsyncDisposable {
     this.workloads = new Workloads({
       seed: this.seed,
       calibratesClients: hasSetting(planned.lab, 'calibrate-clients'),
+      failsUndecided: planned.failsUndecided,
       driver,
       limitNs: planned.limitNs,
       pass: (ns) => this.pass(ns),

@@ -130,6 +130,7 @@ export interface PlannedLab {
   readonly lab: LabSpec;
   readonly files: { readonly [path: string]: string } | undefined;
   readonly limitNs: number;
+  readonly failsUndecided: boolean;
   readonly deployment: Deployment | undefined;
   /** The steps that deploy the project. */
   readonly steps: readonly Step[];
@@ -206,7 +207,7 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
     ...underlayFiles(underlay),
     ...composeFiles(value, resolve('test'), environment),
   });
-  const { lab, files, steps, compose: deployment } = scenarioOf(source);
+  const { lab, files, steps, compose: deployment, failsUndecided = false } = scenarioOf(source);
   const sharedFolders = readShared(source, liveSharing({ paths: nearestPlaces(), notice: warn }), resolve('test'), '');
   const images = own === undefined ? undefined : readImages(own);
   return {
@@ -214,6 +215,7 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
     images,
     steps,
     deployment,
+    failsUndecided,
     limitNs: nanosecondsOf('within', within),
     lab: {
       ...lab,

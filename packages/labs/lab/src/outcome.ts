@@ -1,7 +1,7 @@
 // How a run ended: what `--json` prints and what the journal keeps beside the history.
 
 import { writeDuration } from '@netreel/sim';
-import type { Anomaly, Evidence } from '@netreel/checkers';
+import type { Anomaly, Doubt, Evidence } from '@netreel/checkers';
 import type { CaveatGroup, Figures } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
@@ -14,6 +14,7 @@ export type FailureKind = StartFailure | 'unfinished' | 'step' | 'workload' | 'a
 
 export interface CheckOutcome {
   readonly name: string;
+  /** It does not fail the run. It has passed only if it is not `undecided` either. */
   readonly held: boolean;
   readonly detail: string;
   /** Set if it did not hold, except in runs of releases up to 0.2.0. */
@@ -28,7 +29,9 @@ export interface CheckOutcome {
   readonly because?: readonly string[];
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
-  /** For the check of a workload that held: what it rests on, also as a sentence. */
+  /** Set if the anomaly in `detail` shows neither a failure nor a pass. */
+  readonly undecided?: Pick<Doubt, 'reason' | 'remedy'>;
+  /** For the check of a workload that passed: what it rests on, also as a sentence. */
   readonly evidence?: Evidence & { readonly text: string };
 }
 

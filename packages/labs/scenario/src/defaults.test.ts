@@ -66,3 +66,12 @@ it.each<[object, boolean]>([
 ])('the pulls of %j are instant: %s', (scenario, expected) => {
   expect(labSettingsOf(scenario).includes('instant-pulls')).toBe(expected);
 });
+
+it.each([
+  ['defaults: 4', undefined],
+  ['defaults: 5', true],
+  ['defaults: 5\nfail-undecided: false', undefined],
+  ['fail-undecided: true', true],
+])('with %j, failsUndecided is %s', (keys, expected) => {
+  expect(readScenario('lab.yaml', `hosts: 1\n${keys}`).failsUndecided).toBe(expected);
+});

@@ -12,35 +12,22 @@ interface Defaults {
   readonly lab: readonly LabSetting[];
   readonly drill: DrillPreset;
   readonly failsUntested: boolean;
+  readonly failsUndecided: boolean;
 }
 
-/** A released row never changes. A new default needs a new row. */
-const GENERATIONS: Readonly<Record<number, Defaults>> = {
-  1: { drill: 'basic', failsUntested: false, lab: [] },
-  2: {
-    drill: 'full',
-    failsUntested: true,
-    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'],
-  },
-  3: {
-    drill: 'deep',
-    failsUntested: true,
-    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay', 'ext4-journal'],
-  },
-  4: {
-    drill: 'deep',
-    failsUntested: true,
-    lab: [
-      'rising-source-ports',
-      'random-restart-order',
-      'runtime-start-delay',
-      'task-stop-delay',
-      'ext4-journal',
-      'calibrate-clients',
-      'poisson-arrivals',
-    ],
-  },
+const FIRST: Defaults = { drill: 'basic', failsUntested: false, failsUndecided: false, lab: [] };
+const SECOND: Defaults = {
+  ...FIRST,
+  drill: 'full',
+  failsUntested: true,
+  lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'],
 };
+const THIRD: Defaults = { ...SECOND, drill: 'deep', lab: [...SECOND.lab, 'ext4-journal'] };
+const FOURTH: Defaults = { ...THIRD, lab: [...THIRD.lab, 'calibrate-clients', 'poisson-arrivals'] };
+const FIFTH: Defaults = { ...FOURTH, failsUndecided: true };
+
+/** A released generation never changes. A new default needs a new one. */
+const GENERATIONS: Readonly<Record<number, Defaults>> = { 1: FIRST, 2: SECOND, 3: THIRD, 4: FOURTH, 5: FIFTH };
 
 export const NEWEST_GENERATION = Math.max(...Object.keys(GENERATIONS).map(Number));
 
@@ -67,7 +54,7 @@ function settingShape(name: LabSetting) {
 }
 
 export const defaultsKeys = {
-  defaults: generation
+  'defaults': generation
     .optional()
     .describe(
       `Generation of the default settings, from 1 to ${
@@ -78,6 +65,9 @@ export const defaultsKeys = {
     LabSetting,
     ReturnType<typeof settingShape>
   >),
+  'fail-undecided': flag
+    .optional()
+    .describe('Every undecided check fails the run, also an excused anomaly (default: as the key defaults says)'),
 };
 
 /** The keys that decide a scenario's settings. */
@@ -115,6 +105,11 @@ export function failsUntested(scenario: unknown): boolean {
   return keys.drill?.['fail-untested'] ?? defaultsOf(keys).failsUntested;
 }
 
+export function failsUndecided(scenario: unknown): boolean {
+  const keys = decidingKeys.parse(scenario);
+  return keys['fail-undecided'] ?? defaultsOf(keys).failsUndecided;
+}
+
 /** In a file without `defaults`, the keys that came with generation 2 each imply their part of it. */
 function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
@@ -123,8 +118,8 @@ function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const onlyExcuses = given.length > 0 && given.every((key) => ['accept', 'fail-on', 'tolerated-loss'].includes(key));
   const drill = onlyExcuses ? undefined : keys.drill;
   return {
+    ...GENERATIONS[keys.defaults ?? 1]!,
     lab: impliedBy(keys['start-times'] ?? keys.stack).lab,
     drill: impliedBy(drill).drill,
-    failsUntested: GENERATIONS[keys.defaults ?? 1]!.failsUntested,
   };
 }

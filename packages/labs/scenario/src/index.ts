@@ -1,6 +1,13 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
-export { NEWEST_GENERATION, SETTING_EFFECTS, drillPresetOf, failsUntested, labSettingsOf } from './defaults.js';
+export {
+  NEWEST_GENERATION,
+  SETTING_EFFECTS,
+  drillPresetOf,
+  failsUndecided,
+  failsUntested,
+  labSettingsOf,
+} from './defaults.js';
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';

@@ -5,6 +5,7 @@ import { MESSAGE_KINDS } from '@netreel/host';
 import type { OwnCode, Scenario, Step } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
+import { failsUndecided } from './defaults.js';
 import { defaultEngine } from './engine-shape.js';
 import { ownCheck, ownModel } from './own-check.js';
 import { readsOutside } from './check-imports.js';
@@ -220,6 +221,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     ...(deployed?.deployment && { compose: deployed.deployment, files: deployed.files! }),
     ...(describedImages.length > 0 && { describedImages }),
     ...(shape.swarm && { formsSwarm: true }),
+    ...(failsUndecided(shape) && { failsUndecided: true }),
     lab: { ...lab!, ...images && { images }, ...deployed?.lab,
       ...stormLimitOf(checks!.always, [...steps, ...meanwhile ?? []]),
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DEFAULTS_COMMENT } from './scenario-text.js';
 import { updateScenario } from './update.js';
 
-const LINE = `defaults: 4   # ${DEFAULTS_COMMENT}`;
+const LINE = `defaults: 5   # ${DEFAULTS_COMMENT}`;
 const folder = fs.mkdtempSync(join(tmpdir(), 'netreel-update-'));
 const file = join(folder, 'netreel.yaml');
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -21,10 +21,10 @@ it.each([
   ['name: a\rhosts: 1\r', `name: a\r${LINE}\rhosts: 1\r`],
   ['---\n  hosts:\n    - a\n...\n', `---\n  ${LINE}\n  hosts:\n    - a\n...\n`],
   ['name: >-\n  a\nhosts: 1\n', `${LINE}\nname: >-\n  a\nhosts: 1\n`],
-  ['hosts: 1\n"defaults": "1"  # old\n', 'hosts: 1\n"defaults": 4  # old\n'],
-  ['defaults: # none: yet\nhosts: 1\n', 'defaults: 4 # none: yet\nhosts: 1\n'],
-  ['{"hosts": 1}', '{"defaults": 4, "hosts": 1}'],
-  ['{\n\t"hosts": 1\n}', '{\n\t"defaults": 4,\n\t"hosts": 1\n}'],
+  ['hosts: 1\n"defaults": "1"  # old\n', 'hosts: 1\n"defaults": 5  # old\n'],
+  ['defaults: # none: yet\nhosts: 1\n', 'defaults: 5 # none: yet\nhosts: 1\n'],
+  ['{"hosts": 1}', '{"defaults": 5, "hosts": 1}'],
+  ['{\n\t"hosts": 1\n}', '{\n\t"defaults": 5,\n\t"hosts": 1\n}'],
 ])('changes only the key in %j, and only once', (before, after) => {
   expect(update(before).isWritten).toBe(true);
   expect(updateScenario(file).isWritten).toBe(false);
@@ -64,6 +64,7 @@ it.each([
     'ext4-journal: false',
     'calibrate-clients: false',
     'drill: { fail-untested: false }',
+    'fail-undecided: false',
   ]);
 });
 

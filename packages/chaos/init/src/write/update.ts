@@ -6,6 +6,7 @@ import {
   SETTING_EFFECTS,
   drillPresetOf,
   labSettingsOf,
+  failsUndecided,
   failsUntested,
   projectKeyOf,
 } from '@netreel/scenario';
@@ -57,6 +58,9 @@ function changesBetween(before: object, after: object): Update['changes'] {
   }));
   if (failsUntested(after) && !failsUntested(before)) {
     others.push({ effect: 'A drill fails if it tests nothing', undo: 'drill: { fail-untested: false }' });
+  }
+  if (failsUndecided(after) && !failsUndecided(before)) {
+    others.push({ effect: 'Every undecided check fails the run', undo: 'fail-undecided: false' });
   }
   const [oldPreset, preset] = [drillPresetOf(before), drillPresetOf(after)];
   if (preset === oldPreset) return others;

@@ -26,10 +26,12 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
     }
     const closedAt = anomaly.cycle?.reduce((latest, { end }) => Math.max(latest, end), 0);
     const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? closedAt ?? result?.endedAt;
+    const doubt = judged?.verdict === 'undecided' ? judged : undefined;
     return {
       name,
-      held: false,
+      held: doubt?.isTolerated === true && !scenario.failsUndecided,
       detail: `${anomaly.kind}: ${anomaly.detail}`,
+      ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
       ...(at === undefined ? {} : { at }),
       ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }),
     };
