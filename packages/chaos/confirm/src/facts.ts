@@ -10,7 +10,7 @@ import {
   emptyingRestart,
   failedCheckOf,
 } from '@netreel/drill';
-import { evaluateSteps } from '@netreel/lab';
+import { evaluateSteps, toleratingUndecided } from '@netreel/lab';
 import type { LoadRecord } from '@netreel/load';
 import type { SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
@@ -141,7 +141,7 @@ function runFactsOf(cell: Cell, trial: TrialFacts, periods: number): RunFacts {
     },
     containers: trial.after.map((container) => containerStateOf(cell, trial, container)),
     // The copy leaves steps out on purpose, such as those that start outside services.
-    failedChecks: evaluateSteps(scenario, results, 'done')
+    failedChecks: evaluateSteps(toleratingUndecided(scenario), results, 'done')
       .filter(({ held, kind }) => !held && kind !== 'unfinished')
       .map((each) => failedCheckOf(each.name, each)),
     harm: { trails, holdings: [], errors: [], reached: [], hidden: [] },

@@ -6,10 +6,11 @@ import { writeUserFile } from '@netreel/errors';
 import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netreel/scenario';
 import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
-import { withoutKeys } from '@netreel/world';
+import { type Trial, withoutKeys } from '@netreel/world';
 import { scheduleLines, scheduleOf, stackLinesOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
 import type { Finding } from './triage.js';
+import type { UndecidedGroup } from './undecided-runs.js';
 import { isVaried } from './variations.js';
 import { type WrittenScenario, writeScenario } from './written.js';
 
@@ -27,26 +28,44 @@ export class FindingWriter {
     const name = this.nameOf({ ...finding, failure });
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
-    const whole = this.written.with(trial, seed);
-    // The search has not judged these bounds, and the file has to pass once the cause is fixed.
-    const judged = isVaried(trial) ? withoutKeys(whole, 'availability') : whole;
-    const content = movedTo(file, this.scenario, judged, this.written.files);
-    const scenario = writeScenario(content, [
+    const scenario = this.save(file, trial, seed, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
     ]);
-    mkdirSync(this.folder, { recursive: true });
-    writeUserFile(file, scenario);
     return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
       ...(finding.stacks && this.redaction.mask({ stacks: finding.stacks, stackLines: stackLinesOf(finding) })),
       foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };
   }
 
+  /** Writes the scenario of an undecided run, and returns its file. */
+  writeUndecided(group: UndecidedGroup, trial: Trial): string {
+    const { check, reason } = this.redaction.mask(group);
+    const file = resolve(this.folder, `${this.freeName(slugOf(`undecided ${check}`))}.yaml`);
+    this.save(file, trial, this.written.seed,
+      [`${check}: undecided, since ${reason}`, `Written by netreel explore ${this.scenario}; not shrunk.`]);
+    return file;
+  }
+
+  /** Returns the text that it has written. */
+  private save(file: string, trial: Trial, seed: number, about: readonly string[]): string {
+    const whole = this.written.with(trial, seed);
+    // The search has not judged these bounds, and the file has to pass once the cause is fixed.
+    const judged = isVaried(trial) ? withoutKeys(whole, 'availability') : whole;
+    const scenario = writeScenario(movedTo(file, this.scenario, judged, this.written.files), about);
+    mkdirSync(this.folder, { recursive: true });
+    writeUserFile(file, scenario);
+    return scenario;
+  }
+
   /** The bug's name, else a few words of the failure. */
   private nameOf({ failure, causes }: Finding): string {
     const { check, trouble, isStep = false } = failure;
-    const name = slugOf(causes.length > 0 ? causes.join(' ') : isStep ? check : `${check} ${trouble}`) || 'finding';
+    const words = causes.length > 0 ? causes.join(' ') : isStep ? check : `${check} ${trouble}`;
+    return this.freeName(slugOf(words) || 'finding');
+  }
+
+  private freeName(name: string): string {
     let free = name;
     for (let number = 2; this.names.has(free); number++) free = `${name}-${number}`;
     this.names.add(free);

@@ -65,7 +65,8 @@ export async function likelihoods(written: WrittenScenario, seed: number, pool: 
       return report;
     }));
     const failing = reports.filter((report) => report !== undefined && !('refused' in report)
-      && report.failures.some((failure) => failure.check === check));
+      && [...report.failures, ...written.failsUndecided ? report.undecided ?? [] : []]
+        .some((failure) => failure.check === check));
     return { at, failing: shareOf(failing.length, count) };
   }));
 }

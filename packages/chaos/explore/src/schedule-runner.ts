@@ -6,7 +6,8 @@ import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
 import { isVaried, withBoundsUnjudged } from './variations.js';
-import { type FailureSignature, type Verdict, isSame, isTimedOut, withoutConsequences } from './verdict.js';
+import { type FailureSignature, type Verdict, isSame, isTimedOut, withoutConsequences,
+  withoutUndecidedFailures } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
 export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments' | 'stacks'> {
@@ -35,7 +36,7 @@ export class ScheduleRunner {
   async run(trial: Trial, options: RunOptions = {}): Promise<Report | undefined> {
     const report = await this.reportOf(trial, options);
     if (report === undefined || 'refused' in report) return report;
-    return withoutConsequences(isVaried(trial) ? withBoundsUnjudged(report) : report);
+    return withoutConsequences(withoutUndecidedFailures(isVaried(trial) ? withBoundsUnjudged(report) : report));
   }
 
   private async reportOf(trial: Trial, { isWanted, phases = [], ...options }: RunOptions): Promise<Report | undefined> {

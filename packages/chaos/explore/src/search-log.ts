@@ -11,7 +11,7 @@ import { TIMED_OUT, isSame } from './verdict.js';
 /** Progress is written at most this often. */
 const INTERVAL_MS = 1000;
 
-type Progress = Pick<SearchRecord, 'runs' | 'runsPerSecond' | 'coverage' | 'caveats'>;
+type Progress = Pick<SearchRecord, 'runs' | 'runsPerSecond' | 'coverage' | 'caveats' | 'undecided'>;
 
 export class SearchLog {
   readonly id = randomBytes(6).toString('hex');

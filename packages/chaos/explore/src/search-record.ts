@@ -6,6 +6,7 @@ import { writeWhole } from '@netreel/errors';
 import { type ThreadStack, isProcess } from '@netreel/lab';
 import type { CaveatGroup } from '@netreel/views';
 import type { WrittenStep } from '@netreel/world';
+import type { UndecidedSummary } from './undecided-runs.js';
 import type { Failure } from './verdict.js';
 
 /** Fields are only ever added. */
@@ -29,6 +30,8 @@ export interface SearchRecord {
   readonly coverage: CoverageSummary;
   /** In the order of discovery. */
   readonly findings: readonly FindingRecord[];
+  /** Absent if no run was undecided. */
+  readonly undecided?: UndecidedSummary | undefined;
   /** What the verdicts of its runs do not cover. */
   readonly caveats?: readonly CaveatGroup[];
 }

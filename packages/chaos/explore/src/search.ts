@@ -20,6 +20,7 @@ import type { CoverageSummary } from './search-record.js';
 import { Series, SeriesLength } from './series.js';
 import type { ShrinkHost } from './shrinker.js';
 import { type Finding, type Found, type Outcome, Triage } from './triage.js';
+import type { UndecidedRuns } from './undecided-runs.js';
 import type { FailureSignature, Verdict } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
@@ -108,6 +109,10 @@ export class Search {
     return this.triage.unjudged;
   }
 
+  get undecided(): UndecidedRuns {
+    return this.triage.undecided;
+  }
+
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
   async undisturbed(): Promise<Verdict | undefined> {
     const startedMs = performance.now();
@@ -169,7 +174,7 @@ export class Search {
 
   private examineUndisturbed(alone: Trial, verdict: Verdict): Promise<void> {
     const schedule = { seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined };
-    return this.triage.examine([{ verdict, schedules: [schedule] }], this.runs);
+    return this.triage.examine([{ verdict, schedules: [schedule] }], this.runs, true);
   }
 
   private learn({ schedules, verdict }: Outcome, budget: Budget): void {

@@ -10,6 +10,7 @@ import type { SearchOptions } from './search.js';
 import type { Schedule } from './series.js';
 import { type ShrinkHost, Shrinker } from './shrinker.js';
 import { type Located, locate, narrowStalls } from './suspects.js';
+import { UndecidedRuns } from './undecided-runs.js';
 import { isVaried, withoutVariations } from './variations.js';
 import {
   CRASH_CHECK,
@@ -67,6 +68,7 @@ export class Triage {
   readonly late = new Map<string, number>();
   /** By check: the runs that exceeded its bound under a variation. */
   readonly unjudged = new Map<string, number>();
+  readonly undecided: UndecidedRuns;
   /** The known bugs that are not fixed yet. */
   bugs: readonly string[];
   /** A final check has failed only if it also fails after so much more time. */
@@ -86,6 +88,7 @@ export class Triage {
     private readonly host: ShrinkHost,
     private readonly options: SearchOptions,
   ) {
+    this.undecided = new UndecidedRuns(runner.written.failsUndecided);
     this.bugs = runner.written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
   }
 
@@ -105,10 +108,15 @@ export class Triage {
   }
 
   /** Explains the failures of a generation, those of short schedules first. `runs` have been made so far. */
-  async examine(outcomes: readonly Outcome[], runs: number): Promise<void> {
+  async examine(outcomes: readonly Outcome[], runs: number, areUndisturbed = false): Promise<void> {
     this.runs = runs;
     const plain = await Promise.all(outcomes.map((each) => this.judgeBounds(each)));
-    const failed = [...outcomes, ...plain.flat()]
+    const all = [...outcomes, ...plain.flat()];
+    for (const { schedules, verdict } of all) {
+      const { seed, alone, together } = schedules.at(-1)!;
+      this.undecided.add(verdict, together ?? alone, areUndisturbed ? undefined : seed);
+    }
+    const failed = all
       .filter(({ verdict }) => verdict.failures.length > 0)
       .sort((a, b) => a.schedules.at(-1)!.drawn - b.schedules.at(-1)!.drawn);
     for (const each of failed) if (!this.isSatisfied) await this.explain(each);

@@ -48,12 +48,12 @@ export const withoutVariations = (trial: Trial): Trial => ({
   meanwhile: trial.meanwhile.filter((step) => variationOf(step) === undefined),
 });
 
-/** A correct program may exceed a bound on latency or rate under a variation, and a checker its own. */
+/** A correct program may exceed a bound on latency or rate under a variation, which may also keep a check undecided. */
 export function withBoundsUnjudged(verdict: Verdict): Verdict {
   const isBound = (failure: Failure): boolean =>
     failure.kind === 'availability'
     || failure.check === STORM_CHECK
-    || (failure.kind === 'workload' && failure.trouble === 'undecided')
+    || failure.isUndecided === true
     || isSame(failure, TIMED_OUT);
   const unjudged = verdict.failures.filter(isBound);
   if (unjudged.length === 0) return verdict;

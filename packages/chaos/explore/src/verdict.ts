@@ -2,10 +2,16 @@
 
 import type { Observation, SequenceObservation } from '@netreel/drill';
 import type { SimTime } from '@netreel/sim';
-import type { Anomaly } from '@netreel/checkers';
+import type { Anomaly, Doubt } from '@netreel/checkers';
 import type { CaveatGroup, Judgement } from '@netreel/views';
 import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
-import { type CheckOutcome, type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
+import {
+  type CheckOutcome,
+  type FailureKind,
+  evaluateSteps,
+  toleratingUndecided,
+  withoutStepNumber,
+} from '@netreel/lab';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
@@ -37,11 +43,17 @@ export interface Failure extends FailureSignature {
   readonly isFinal?: true;
   /** For a drill's run that has timed out: what its containers were logging. */
   readonly logs?: readonly string[];
+  /** Set for an undecided check that is not tolerated. A drill judges it as a failure, and a search does not. */
+  readonly isUndecided?: true;
 }
+
+export interface UndecidedCheck extends Doubt, Pick<Failure, 'check' | 'detail' | 'anomaly'> {}
 
 export interface Verdict {
   /** The failures in the order of the checks. */
   readonly failures: readonly Failure[];
+  /** Tolerated or not; absent for none. */
+  readonly undecided?: readonly UndecidedCheck[];
   /** The exceeded bounds of a run with variations, which are no failures. */
   readonly unjudged?: readonly Failure[];
   /** The `sometimes` checks that happened in this trial, and those that did not. */
@@ -98,6 +110,17 @@ export function withoutConsequences(verdict: Verdict): Verdict {
   return { ...verdict, failures: failures.filter((each) => !isSilence(each)) };
 }
 
+export const withoutUndecidedFailures = (verdict: Verdict): Verdict => ({
+  ...verdict,
+  failures: verdict.failures.filter(({ isUndecided }) => !isUndecided),
+});
+
+/** The undecided ones among `checks`. Those that hold count as tolerated. */
+export const undecidedOf = (checks: readonly CheckOutcome[]): UndecidedCheck[] =>
+  checks.flatMap(({ name, held, detail, anomaly, undecided }) =>
+    undecided ? { check: name, detail, ...undecided, isTolerated: held, ...(anomaly && { anomaly }) } : [],
+  );
+
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
   return one.check === other.check && one.trouble === other.trouble;
 }
@@ -111,10 +134,11 @@ export function verdictOf(
   isCutShort = false,
 ): Verdict {
   const isSometimes = ({ kind, isGoal }: Judgement): boolean => isGoal ?? kind === 'sometimes';
-  const steps = evaluateSteps(scenario, results, ending, isCutShort)
+  const checks = evaluateSteps(toleratingUndecided(scenario), results, ending, isCutShort);
+  const steps = checks
     .filter(({ held }) => !held)
     .flatMap(byAnomaly)
-    .map(({ name, kind = 'step', step, detail, at = until, anomaly }): Failure => {
+    .map(({ name, kind = 'step', step, detail, at = until, anomaly, undecided }): Failure => {
       const result = results.find(({ index }) => index + 1 === step);
       return {
         check: name,
@@ -124,6 +148,7 @@ export function verdictOf(
         at,
         isStep: true,
         ...(anomaly && { anomaly }),
+        ...(undecided && { isUndecided: true }),
       };
     });
   const lab = judgements
@@ -143,8 +168,10 @@ export function verdictOf(
     ...(LOOK_ONCE.has(each.kind) && ({ isFinal: true } as const)),
   }));
   const coverage = judgements.filter(isSometimes);
+  const undecided = undecidedOf(checks);
   return {
     failures,
+    ...(undecided.length > 0 && { undecided }),
     reached: coverage.filter(({ held }) => held).map(({ name }) => name),
     missed: coverage.filter(({ held }) => !held).map(({ name }) => name),
     virtualNs: until,

@@ -5,7 +5,7 @@ import { type Json, type LabSpec, type QuirkName, SECOND, hostProfile, isFixed, 
 import { STORM_CHECK } from '@netreel/views';
 import { type Trial, type WrittenStep, asWritten } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
-import { exploreShape, hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
+import { exploreShape, failsUndecided, hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
 import { CRASH_CHECK } from './verdict.js';
 
 type File = { readonly [key: string]: Json };
@@ -47,6 +47,10 @@ export class WrittenScenario {
   get hasFinalChecks(): boolean {
     return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined)
       || this.trial.steps.some((step) => 'workload' in step);
+  }
+
+  get failsUndecided(): boolean {
+    return failsUndecided(this.file);
   }
 
   get isMeasured(): boolean {

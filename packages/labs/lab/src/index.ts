@@ -76,9 +76,9 @@ export { folderBytes, pruneFiles, removeRun, storedRuns, unneededBuilds } from '
 export type { StoredRun } from './record/stored-runs.js';
 export { NameCollector, expectsNoAnswer, judgePings } from './record/evaluate-pings.js';
 export { workloadCaveats } from './record/evaluate-workloads.js';
-export { evaluate, evaluateSteps, judgementsOfCutRun, questionsOf } from './record/evaluate.js';
+export { evaluate, evaluateSteps, judgementsOfCutRun, questionsOf, toleratingUndecided } from './record/evaluate.js';
 export { createRun, keepBuild, newManifest } from './record/manifest.js';
-export { isOutcome } from './outcome.js';
+export { complaintOf, doubtLines, hasPassed, isOutcome, undecidedCountOf } from './outcome.js';
 export type { CheckOutcome, Outcome } from './outcome.js';
 export { conductProcesses, journalOf } from './record/processes.js';
 export type { Conducted, LabProcesses, ProcessRunOptions } from './record/processes.js';

@@ -62,6 +62,19 @@ export function isOutcome(summary: unknown): summary is Outcome {
     && typeof history === 'string' && Array.isArray(checks);
 }
 
+export const undecidedCountOf = (checks: readonly Pick<CheckOutcome, 'undecided'>[]): number =>
+  checks.filter(({ undecided }) => undecided !== undefined).length;
+
+export const hasPassed = ({ held, undecided }: CheckOutcome): boolean => held && undecided === undefined;
+
+/** Why a check is undecided, and how to decide it. No lines for another check. */
+export const doubtLines = ({ undecided }: Pick<CheckOutcome, 'undecided'>): string[] =>
+  undecided === undefined ? [] : [`undecided, since ${undecided.reason}`, `to decide it, ${undecided.remedy}`];
+
+/** What a check that has not passed says, without its name. */
+export const complaintOf = (check: Pick<CheckOutcome, 'detail' | 'undecided'>): string =>
+  [check.detail, ...doubtLines(check)].join('; ');
+
 /** One line that names a step: its title, or its command. */
 export function nameOf(result: StepResult): string {
   const { step } = result;

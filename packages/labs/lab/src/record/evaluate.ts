@@ -153,6 +153,9 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
     ...evaluateAvailability(scenario, results).map((check) => withKind(check, 'availability'))];
 }
 
+/** For drills and searches, which have rules of their own for undecided checks. */
+export const toleratingUndecided = ({ failsUndecided: _failsUndecided, ...scenario }: Scenario): Scenario => scenario;
+
 function untakenSteps({ steps }: Scenario, results: readonly StepResult[]): string {
   const ended = new Set(results.map(({ index }) => index));
   const taken = steps.findIndex((step, index) => !ended.has(index) || isWorkload(step));

@@ -1,0 +1,41 @@
+import type { Trial } from '@netreel/world';
+import { UndecidedRuns } from './undecided-runs.js';
+import type { Verdict } from './verdict.js';
+
+const PLAIN: Trial = { bugs: [], hosts: ['host1'], steps: [], meanwhile: [] };
+const VARIED: Trial = { ...PLAIN, meanwhile: [{ at: '1s', fault: { surge: 'items' }, variation: 'surges' }] };
+
+const verdictOf = (reason: string, isTolerated = true): Verdict => ({
+  failures: [],
+  undecided: [{ check: 'items', detail: 'lost write', reason, remedy: 'wait', isTolerated }],
+  reached: [],
+  missed: [],
+  virtualNs: 0,
+  quiet: [0, 0],
+});
+
+it('groups by reason, numbers aside, and counts a repeated schedule once', () => {
+  const runs = new UndecidedRuns(false);
+  runs.add(verdictOf('key 1 expired'), VARIED, 1);
+  runs.add(verdictOf('key 1 expired'), PLAIN, 1);
+  runs.add(verdictOf('key 2 expired'), PLAIN, 2);
+  runs.add(verdictOf('its clients were ended'), PLAIN, undefined);
+  expect(runs.summary).toMatchObject({
+    runs: 2,
+    groups: [
+      { reason: 'key 1 expired', runs: 2, needsNoFault: false },
+      { runs: 0, needsNoFault: true },
+    ],
+  });
+});
+
+it.each([
+  { isTolerated: true, isVaried: false, failsUndecided: false, isFailing: false },
+  { isTolerated: false, isVaried: false, failsUndecided: false, isFailing: true },
+  { isTolerated: false, isVaried: true, failsUndecided: false, isFailing: false },
+  { isTolerated: true, isVaried: true, failsUndecided: true, isFailing: true },
+])('%j', ({ isTolerated, isVaried, failsUndecided, isFailing }) => {
+  const runs = new UndecidedRuns(failsUndecided);
+  runs.add(verdictOf('the checker gave up', isTolerated), isVaried ? VARIED : PLAIN, 1);
+  expect(runs.summary!.isFailing).toBe(isFailing);
+});

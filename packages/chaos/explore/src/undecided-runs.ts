@@ -1,0 +1,93 @@
+// Counts the runs of a search that have an undecided check, by check and reason.
+
+import { doubtLines } from '@netreel/lab';
+import { anomalyLines } from '@netreel/views';
+import type { Trial } from '@netreel/world';
+import { scheduleLines } from './finding-lines.js';
+import { isVaried } from './variations.js';
+import { type UndecidedCheck, type Verdict, withoutNumbers } from './verdict.js';
+
+export interface UndecidedSummary {
+  /** The schedules with an undecided check. The run without faults is not among them. */
+  readonly runs: number;
+  /** Whether any group fails the search. */
+  readonly isFailing: boolean;
+  readonly groups: readonly UndecidedGroup[];
+}
+
+/** The runs with one check and one reason. The texts and the schedule are those of the first. */
+export interface UndecidedGroup extends Omit<UndecidedCheck, 'isTolerated'> {
+  readonly runs: number;
+  /** The run without faults was undecided in this way too. */
+  readonly needsNoFault: boolean;
+  readonly isFailing: boolean;
+  /** The faults and commands, one line each. */
+  readonly schedule: readonly string[];
+}
+
+interface UndecidedTally {
+  readonly first: UndecidedCheck;
+  readonly trial: Trial;
+  /** Of the schedules. */
+  readonly seeds: Set<number>;
+  needsNoFault: boolean;
+  isFailing: boolean;
+}
+
+export class UndecidedRuns {
+  private readonly tallies = new Map<string, UndecidedTally>();
+
+  constructor(private readonly failsUndecided: boolean) {}
+
+  /** `seed` is that of the schedule, and undefined for a run without faults. */
+  add({ undecided = [] }: Verdict, trial: Trial, seed: number | undefined): void {
+    for (const first of undecided) {
+      const key = `${first.check}\n${withoutNumbers(first.reason)}`;
+      const tally = this.tallies.get(key) ?? { first, trial, seeds: new Set(), needsNoFault: false, isFailing: false };
+      this.tallies.set(key, tally);
+      if (seed === undefined) tally.needsNoFault = true;
+      else tally.seeds.add(seed);
+      // A varied run is repeated without its variations, and that run decides.
+      tally.isFailing ||= this.failsUndecided || (!first.isTolerated && !isVaried(trial));
+    }
+  }
+
+  /** The first trial of each group, in the order of the summary. */
+  get trials(): readonly Trial[] {
+    return [...this.tallies.values()].map(({ trial }) => trial);
+  }
+
+  /** Undefined if no run was undecided. */
+  get summary(): UndecidedSummary | undefined {
+    const tallies = [...this.tallies.values()];
+    if (tallies.length === 0) return undefined;
+    return {
+      runs: new Set(tallies.flatMap(({ seeds }) => [...seeds])).size,
+      isFailing: tallies.some(({ isFailing }) => isFailing),
+      groups: tallies.map(
+        ({ first: { isTolerated: _isTolerated, ...first }, trial, seeds, needsNoFault, isFailing }) => ({
+          ...first,
+          runs: seeds.size,
+          needsNoFault,
+          isFailing,
+          schedule: scheduleLines(trial),
+        }),
+      ),
+    };
+  }
+}
+
+/** Such as `in 3 runs, and without any fault`. */
+export const describeUndecidedRuns = ({ runs, needsNoFault }: UndecidedGroup): string =>
+  [runs > 0 && `in ${runs} ${runs === 1 ? 'run' : 'runs'}`, needsNoFault && 'without any fault']
+    .filter(Boolean)
+    .join(', and ');
+
+export function undecidedLines(group: UndecidedGroup): string[] {
+  const { check, detail, anomaly } = group;
+  return [
+    `? ${check}, ${describeUndecidedRuns(group)}: ${detail}`,
+    ...(anomaly === undefined ? [] : anomalyLines(anomaly)).map((line) => `    ${line}`),
+    ...doubtLines({ undecided: group }).map((line) => `  ${line}`),
+  ];
+}
