@@ -22,7 +22,10 @@ export async function storeVerdict(
       wallMs: Math.max(0, Date.now() - Date.parse(manifest.createdAt)),
     });
     const { verdict, history, checks } = outcome;
-    for (const { name, held, detail } of checks) if (!held) log.error({ check: name, detail }, 'check failed');
+    for (const { name, held, detail, undecided } of checks) {
+      if (!held) log.error({ check: name, detail, ...undecided }, 'check failed');
+      else if (undecided) log.warn({ check: name, detail, ...undecided }, 'check undecided');
+    }
     log.info({ verdict, history }, 'the run is over');
     return outcome as unknown as Json;
   } catch (error) {

@@ -33,6 +33,8 @@ export interface ListedRun {
   readonly createdAt: string;
   /** `held`, `failed`, or `unfinished`. */
   readonly verdict: string;
+  /** The number of undecided checks; absent for none. */
+  readonly undecided?: number;
   readonly seed?: number;
   /** The values that a sweep or `--var` gave, with secrets masked. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -92,6 +94,7 @@ export interface RunHead {
     readonly at?: number;
     readonly detail: string;
     readonly anomaly?: Anomaly;
+    readonly undecided?: { readonly reason: string; readonly remedy: string };
   }[];
 }
 

@@ -38,7 +38,7 @@ export const RUN_ROUTES: readonly Route[] = [
     method: 'GET',
     path: '/api/runs',
     about: 'Recorded runs, oldest first, and live labs.',
-    returns: '`{ runs: [{ run, createdAt, verdict, seed, variables }], live: [{ run, name, hosts }] }`',
+    returns: '`{ runs: [{ run, createdAt, verdict, undecided, seed, variables }], live: [{ run, name, hosts }] }`',
     answer: ({ runs }) => runs.list(),
   },
   {

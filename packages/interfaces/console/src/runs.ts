@@ -11,10 +11,12 @@ import {
   type Outcome,
   type Paths,
   RunIndex,
+  isOutcome,
   labsUp,
   openRun,
   queryControl,
   replayedOf,
+  undecidedCountOf,
 } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { linkMaps, sitePlaceOf, topologyOf } from '@netreel/views';
@@ -169,8 +171,16 @@ export class ServedRuns {
       (await journal.runs()).map(async ({ run, createdAt, seed, variables }) => {
         const summary = labs.some((lab) => lab.run === run)
           ? undefined
-          : ((await journal.summary(run)) as { readonly verdict?: string } | undefined);
-        return { run, createdAt, verdict: summary?.verdict ?? 'unfinished', seed, ...(variables && { variables }) };
+          : ((await journal.summary(run)) as Partial<Outcome> | undefined);
+        const undecided = isOutcome(summary) ? undecidedCountOf(summary.checks) : 0;
+        return {
+          run,
+          createdAt,
+          verdict: summary?.verdict ?? 'unfinished',
+          ...(undecided > 0 && { undecided }),
+          seed,
+          ...(variables && { variables }),
+        };
       }),
     );
     return { runs, live: labs.map(({ run, name, hosts }) => ({ run, name: name ?? null, hosts: Object.keys(hosts) })) };

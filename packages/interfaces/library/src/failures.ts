@@ -1,6 +1,7 @@
 // What a test sees when something in its lab did not go as it should: what happened, how to have it again, and where to
 // look.
 
+import { complaintOf } from '@netreel/lab';
 import { formatTime } from '@netreel/sim';
 
 /** The result of a command line. */
@@ -90,11 +91,18 @@ function lastLines(text: string): readonly string[] {
   return lines.length === 1 && lines[0] === '' ? [] : lines;
 }
 
-/** A line or two for each check that failed. */
+/** A line or two for each check that failed or is undecided. */
 export const failedChecks = (
-  checks: readonly { readonly name: string; readonly held: boolean; readonly detail: string }[],
+  checks: readonly {
+    readonly name: string;
+    readonly held: boolean;
+    readonly detail: string;
+    readonly undecided?: { readonly reason: string; readonly remedy: string };
+  }[],
 ): readonly string[] =>
-  checks.filter(({ held }) => !held).flatMap(({ name, detail }) => lastLines(`${name}: ${detail}`));
+  checks
+    .filter(({ held, undecided }) => !held || undecided)
+    .flatMap((check) => lastLines(`${check.undecided ? '? ' : ''}${check.name}: ${complaintOf(check)}`));
 
 const whereabouts = ({ now, seed }: FailurePlace): string => `at ${formatTime(now)}, seed ${seed}`;
 

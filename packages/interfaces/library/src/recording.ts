@@ -4,6 +4,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  type CheckOutcome,
   type Closed,
   type OpenedRun,
   type Outcome,
@@ -30,6 +31,8 @@ export const nearestPlaces = (): Paths => pathsOf(process.cwd(), process.env, pr
 export class Recording {
   /** What failed in the lab, and was not expected to. */
   private readonly failures = new Set<unknown>();
+  /** By the error that was thrown for it, or else by its name. */
+  readonly undecided = new Map<unknown, CheckOutcome>();
 
   private constructor(
     private readonly paths: Paths | undefined,
@@ -59,23 +62,32 @@ export class Recording {
     this.failures.add(failure);
   }
 
+  /** `check` is masked already. `thrown` is the error by which it fails the test, if it does. */
+  noteUndecided(check: CheckOutcome, thrown?: Error): void {
+    this.undecided.set(thrown ?? check.name, check);
+  }
+
   /** It was one of several attempts. */
   forgive(failure: unknown): void {
     this.failures.delete(failure);
+    this.undecided.delete(failure);
   }
 
   /** Keeps how the lab ended. */
   async close({ until, records, frames, history, caveats }: Closed): Promise<void> {
     const { run, seed, createdAt } = this.manifest;
-    const checks = [...this.failures].map((failure) => {
-      const [name = '', ...detail] = (failure as Error).message.split('\n');
-      return { name, held: false, detail: detail[0]?.trim() ?? '' };
-    });
+    const failed = [...this.failures]
+      .filter((failure) => !this.undecided.has(failure))
+      .map((failure) => {
+        const [name = '', ...detail] = (failure as Error).message.split('\n');
+        return { name, held: false, detail: detail[0]?.trim() ?? '' };
+      });
+    const checks = [...failed, ...this.undecided.values()];
     const outcome: Outcome = {
       run,
       seed,
       mode: 'embedded',
-      verdict: checks.length === 0 ? 'held' : 'failed',
+      verdict: checks.every(({ held }) => held) ? 'held' : 'failed',
       virtualNs: until,
       wallMs: Date.now() - Date.parse(createdAt),
       events: records,
@@ -90,7 +102,7 @@ export class Recording {
     // A test has no report, and passes if its fault has hit nothing.
     const missed = (caveats ?? []).filter(({ missedTarget }) => missedTarget !== undefined);
     for (const line of summariseCaveats(missed)) warn(`${run}: ${line}`);
-    if (checks.length === 0) keepNewest(this.paths, run);
+    if (outcome.verdict === 'held') keepNewest(this.paths, run);
   }
 }
 

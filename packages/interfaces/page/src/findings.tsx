@@ -4,6 +4,7 @@ import { signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { CommandResult, FindingRecord, Likelihood, SearchRecord } from '@netreel/console';
 import { ask, backend } from './backend.js';
+import { Doubt } from './check-list.js';
 import { written } from './command.js';
 import { download } from './download.js';
 import { open, refreshRuns, runs, showTrouble } from './state.js';
@@ -53,13 +54,41 @@ export function Findings() {
             <span class="muted" role="status">
               {t('findings')} {search.findings.length}
             </span>
+            {search.undecided && (
+              <span class="warn">
+                ? {t('undecidedRuns')} {count(search.undecided.runs)}
+              </span>
+            )}
           </div>
           {search.findings.map((finding) => (
             <Finding key={finding.name} search={search.id} finding={finding} />
           ))}
+          {search.undecided?.groups.map((group) => (
+            <Undecided key={`${group.check} ${group.reason}`} group={group} />
+          ))}
         </div>
       ))}
     </section>
+  );
+}
+
+function Undecided({ group }: { readonly group: NonNullable<SearchRecord['undecided']>['groups'][number] }) {
+  const { check, detail, reason, remedy, anomaly, runs: runCount, needsNoFault, schedule } = group;
+  return (
+    <article class="finding">
+      <div>
+        <h3 class="warn">? {check}</h3>
+        <p>{detail}</p>
+        <Doubt reason={reason} remedy={remedy} />
+      </div>
+      <div>
+        <h4>
+          {t('undecidedRuns')} {count(runCount)}
+        </h4>
+        {needsNoFault ? <p>{t('withoutFaults')}</p> : <pre>{schedule.join('\n')}</pre>}
+      </div>
+      {anomaly !== undefined && <Violation anomaly={anomaly} />}
+    </article>
   );
 }
 

@@ -125,7 +125,7 @@ function RunChoice() {
     >
       {[...recorded].reverse().map((each) => (
         <option key={each.run} value={each.run}>
-          {isLive.has(each.run) ? '● ' : each.verdict === 'failed' ? '✗ ' : ''}
+          {isLive.has(each.run) ? '● ' : each.verdict === 'failed' ? '✗ ' : each.undecided ? '? ' : ''}
           {runTitle(each)}
         </option>
       ))}

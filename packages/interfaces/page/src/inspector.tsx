@@ -2,6 +2,7 @@
 
 import { computed } from '@preact/signals';
 import { backend } from './backend.js';
+import { CheckList } from './check-list.js';
 import {
   canRun,
   carryOut,
@@ -110,29 +111,11 @@ function Outages() {
 function Now() {
   const holding = activeFaults.value;
   const lost = flows.value.filter((flow) => flow.lost !== '').sort((one, other) => other.count - one.count);
-  const failed = run.value?.checks.filter(({ held }) => !held) ?? [];
+  const checks = run.value?.checks ?? [];
   return (
     <>
-      {failed.length > 0 && (
-        <>
-          <h2 class="bad">{t('failedChecks')}</h2>
-          <ul>
-            {failed.map(({ name, detail, at: moment }) => (
-              <li key={name}>
-                <button
-                  class="plain"
-                  onClick={() => {
-                    if (moment !== undefined) go(moment);
-                  }}
-                >
-                  {name}
-                </button>
-                <small>{detail}</small>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
+      <CheckList title={t('failedChecks')} tone="bad" checks={checks.filter((each) => !each.held && !each.undecided)} />
+      <CheckList title={t('undecidedChecks')} tone="warn" checks={checks.filter(({ undecided }) => undecided)} />
       <Outages />
       <h2>{t('faults')}</h2>
       {holding.length === 0 ? (

@@ -16,6 +16,7 @@ export function snapshotBackend({ runs, searches }: ReportData): Backend {
       run,
       createdAt: '',
       verdict: checks.every(({ held }) => held) ? 'held' : 'failed',
+      undecided: checks.filter(({ undecided }) => undecided).length,
     })),
   };
   return {

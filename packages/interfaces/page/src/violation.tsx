@@ -3,6 +3,7 @@
 import { Fragment } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Anomaly, ShownOperation } from '@netreel/checkers';
+import { Doubt } from './check-list.js';
 import { Cycle } from './cycle.js';
 import { go, run } from './state.js';
 import { t } from './words.js';
@@ -23,11 +24,12 @@ export function Violations() {
   return (
     <section class="violations" aria-label={t('violation')} tabIndex={0}>
       {run.value?.checks.map(
-        ({ name, detail, anomaly }) =>
+        ({ name, detail, anomaly, undecided }) =>
           anomaly !== undefined && (
             <div key={name}>
               <p>
-                <b class="bad">{name}</b> {detail}
+                {undecided ? <b class="warn">? {name}</b> : <b class="bad">{name}</b>} {detail}
+                {undecided && <Doubt {...undecided} />}
               </p>
               <Violation anomaly={anomaly} show={go} />
             </div>

@@ -9,6 +9,8 @@ export interface RunListing {
   readonly seed: number;
   readonly mode: string;
   readonly verdict: string;
+  /** The number of undecided checks; absent for none. Their texts may hold secrets. */
+  readonly undecided?: number;
   readonly virtualNs: number;
   readonly events: number;
   /** Empty for a run that has not ended. */
@@ -20,5 +22,19 @@ export interface RunListing {
 export function listingOf(manifest: RunManifest, summary: unknown): RunListing {
   const { run, name, createdAt, seed, mode, variables } = manifest;
   const { verdict = 'unfinished', virtualNs = 0, events = 0, history = '' } = (summary ?? {}) as Partial<RunListing>;
-  return { run, name, createdAt, seed, mode, verdict, virtualNs, events, history, ...(variables && { variables }) };
+  const { checks } = (summary ?? {}) as { readonly checks?: unknown };
+  const undecided = Array.isArray(checks) ? checks.filter((check) => 'undecided' in Object(check)).length : 0;
+  return {
+    run,
+    name,
+    createdAt,
+    seed,
+    mode,
+    verdict,
+    ...(undecided > 0 && { undecided }),
+    virtualNs,
+    events,
+    history,
+    ...(variables && { variables }),
+  };
 }

@@ -1,6 +1,8 @@
 // The end of a batch or a sweep: its last line, its exit status, and its JSON, JUnit and CSV reports.
 
 import { EXIT, UserError } from '@netreel/errors';
+import { undecidedCountOf } from '@netreel/lab';
+import { markOf, undecidedRemark } from '../report/outcome.js';
 import { runJunit } from '../report/run-junit.js';
 import { type SweepRow, rowOfOutcome } from '../report/sweep/results.js';
 import { type Entry, labelOf } from './batch.js';
@@ -12,6 +14,9 @@ function statusOf({ ended }: Entry): number {
   if (ended instanceof UserError) return ended.exit;
   return ended.outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
 }
+
+export const isUndecided = ({ ended }: Entry): boolean =>
+  !(ended instanceof UserError) && undecidedCountOf(ended.outcome.checks) > 0;
 
 export const isFinished = (entry: Entry): boolean => statusOf(entry) !== EXIT.interrupted;
 
@@ -33,9 +38,11 @@ export async function summarize(
   const held = statuses.filter((each) => each === EXIT.held).length;
   const errors = entries.filter(({ ended }) => ended instanceof UserError).length;
   const failed = entries.length - held - errors;
+  const undecided = entries.filter(isUndecided).length;
   (options.json === true ? context.err : context.out)(
-    `\n${status === EXIT.held ? '✓' : '✗'} ${held} held, ${failed} `
-      + `failed${errors === 0 ? '' : `, ${errors} without a result`} in ${(wallMs / 1000).toFixed(1)} s\n`,
+    `\n${markOf(status === EXIT.held, undecided)} ${held} held, ${failed} `
+      + `failed${errors === 0 ? '' : `, ${errors} without a result`} in ${(wallMs / 1000).toFixed(1)} s`
+      + `${undecidedRemark(undecided)}\n`,
   );
   if (options.json === true) {
     const runs = entries.map(({ file, variables, seed, ended }) => ({
@@ -44,7 +51,7 @@ export async function summarize(
       ...(ended instanceof UserError ? { error: ended.message } : resultJson(ended)),
     }));
     const verdict = status === EXIT.held ? 'held' : 'failed';
-    context.out(`${JSON.stringify({ verdict, held, failed, errors, wallMs, runs, ...json })}\n`);
+    context.out(`${JSON.stringify({ verdict, held, failed, errors, undecided, wallMs, runs, ...json })}\n`);
   }
   context.exit(status);
   await writeReport(context, status, options.junit, () =>

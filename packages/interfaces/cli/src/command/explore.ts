@@ -6,7 +6,7 @@ import { type EngineVersion, hasRealImages } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { bare } from '@netreel/world';
 import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, findingLines, slugOf, withRecordedRun,
-  readSearch } from '@netreel/explore';
+  readSearch, undecidedLines } from '@netreel/explore';
 import { EXIT, mustBeWritable, writeUserFile } from '@netreel/errors';
 import { ScenarioText, type Variables,
   ignoredExperiment, readScenarioFile, scenarioOf, uncachedCheckOf } from '@netreel/scenario';
@@ -14,6 +14,7 @@ import { buildKey } from '@netreel/lab';
 import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
+import { undecidedRemark } from '../report/outcome.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { poolFor } from './pool.js';
@@ -25,7 +26,7 @@ export interface ExploreOptions extends OnOptions {
   readonly time?: number;
   /** Seconds that one schedule may take. */
   readonly runTime?: number;
-  /** Caveats make the search fail. */
+  /** Caveats and undecided runs make the search fail. */
   readonly strict?: boolean;
   readonly parallel?: number;
   readonly seed: number;
@@ -73,7 +74,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const log = new SearchLog(context.paths.home,
     { name: scenario.name, file, seed: options.seed, runsWanted: options.runs },
     () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage,
-      caveats: search.caveats }));
+      caveats: search.caveats, undecided: search.undecided.summary }));
   const search: Search = new Search(written, { pool, cache,
     isOver: () => interrupted,
     isInterrupted: () => interrupted,
@@ -104,11 +105,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     });
     log.write(interrupted ? 'interrupted' : 'finished');
     progress.end();
-    const isRefused = options.strict === true && search.caveats.length > 0;
-    for (const line of endingLines(search, pace, interrupted)) write(`${redaction.mask(line)}\n`);
-    if (isRefused) write('✗ --strict: the runs have caveats\n');
-    if (options.json === true) context.out(jsonLine(asJson(search, pace, interrupted, log), redaction));
-    context.exit(interrupted ? EXIT.interrupted : search.findings.length > 0 || isRefused ? EXIT.failed : EXIT.held);
+    conclude(context, options, { search, pace, log, writer, redaction, interrupted });
     if (options.html !== undefined) await writeHtml(context, options.html, log.id, redaction);
   } catch (error) {
     redaction.rethrow(error);
@@ -117,6 +114,37 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     cache.flush();
     await pool.close();
   }
+}
+
+interface EndedSearch {
+  readonly search: Search;
+  readonly pace: Pace;
+  readonly log: SearchLog;
+  readonly writer: FindingWriter;
+  readonly redaction: ReportRedaction;
+  readonly interrupted: boolean;
+}
+
+/** Prints the undecided runs and the summary, and sets the exit status. */
+function conclude(context: CommandContext, options: ExploreOptions, ended: EndedSearch): void {
+  const { search, pace, log, writer, redaction, interrupted } = ended;
+  const write = options.json === true ? context.err : context.out;
+  const { summary: undecided, trials } = search.undecided;
+  const groups = (undecided?.groups ?? []).map((group, place) =>
+    ({ ...group, file: relative(process.cwd(), writer.writeUndecided(group, trials[place]!)) }));
+  for (const group of groups) {
+    write(`${[...undecidedLines(redaction.mask(group)), ...repeatLines(group)].join('\n')}\n\n`);
+  }
+  const refusals = options.strict !== true ? []
+    : [...search.caveats.length > 0 ? ['caveats'] : [], ...undecided ? ['undecided checks'] : []];
+  for (const line of endingLines(search, pace, interrupted)) write(`${redaction.mask(line)}\n`);
+  if (refusals.length > 0) write(`✗ --strict: the runs have ${refusals.join(' and ')}\n`);
+  if (options.json === true) {
+    context.out(jsonLine({ ...asJson(search, pace, interrupted, log),
+      undecided: { runs: 0, isFailing: false, ...undecided, groups } }, redaction));
+  }
+  const hasFailed = search.findings.length + refusals.length > 0 || undecided?.isFailing === true;
+  context.exit(interrupted ? EXIT.interrupted : hasFailed ? EXIT.failed : EXIT.held);
 }
 
 /** Runs a second, without the time in which failures are made small. */
@@ -159,15 +187,17 @@ function endingLines(search: Search, pace: Pace, interrupted: boolean): string[]
   if (known.length > 0) {
     lines.push(`Known bugs, each fixed for the runs after it was found: ${known.join(', ')}`);
   }
-  return [...lines, ...caveatLines(caveats),
-    `${findings.length === 0 ? '✓ no run failed' : `✗ ${findings.length} found`}: ` +
-    `${search.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
+  const undecided = search.undecided.summary;
+  const result = findings.length > 0 ? `✗ ${findings.length} found`
+    : undecided?.isFailing ? '✗ undecided runs fail the search' : `${undecided ? '?' : '✓'} no run failed`;
+  return [...lines, ...caveatLines(caveats), `${result}: ${search.runs} runs, ${pace.rate()} a second${
+    interrupted ? ', interrupted' : ''}${undecidedRemark(undecided?.runs ?? 0)}`];
 }
 
 const jsonLine = (report: unknown, redaction: ReportRedaction): string =>
   `${JSON.stringify(redaction.mask(report, ['search', 'causes']))}\n`;
 
-function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
+function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog): object {
   const { findings, coverage, caveats, runs } = search;
   const { sometimes, ...covered } = coverage;
   return { search: log.id, runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,

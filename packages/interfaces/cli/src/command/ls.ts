@@ -1,7 +1,7 @@
 // netreel ls: the recorded runs.
 
 import { formatTime } from '@netreel/sim';
-import { findLocalLab, isOutcome, labsUp, type JournalChoice, withJournal } from '@netreel/lab';
+import { findLocalLab, isOutcome, labsUp, netreelLine, type JournalChoice, withJournal } from '@netreel/lab';
 import { type RunListing, listingOf } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
@@ -14,10 +14,13 @@ export async function listCommand(context: CommandContext,
   const hasVariables = listings.some(({ variables }) => variables !== undefined);
   context.out(columns([
     ['RUN', 'MODE', 'SEED', 'VERDICT', 'DURATION', 'EVENTS', 'HISTORY', ...(hasVariables ? ['VARIABLES'] : [])],
-    ...listings.map(({ run, mode, seed, verdict, virtualNs, events, history, variables }) => [
-      run, mode, String(seed), verdict,
+    ...listings.map(({ run, mode, seed, verdict, undecided, virtualNs, events, history, variables }) => [
+      run, mode, String(seed), undecided ? `${verdict}?` : verdict,
       ...(history === '' ? ['-', '-', '-'] : [formatTime(virtualNs), String(events), history.slice(0, 19)]),
       ...(hasVariables ? [variablesCell(variables)] : [])])]));
+  if (listings.some(({ undecided }) => undecided)) {
+    context.err(`? marks a run with an undecided check; ${netreelLine('console', 'RUN')} shows why\n`);
+  }
 }
 
 const variablesCell = (variables: RunListing['variables'] = {}): string =>

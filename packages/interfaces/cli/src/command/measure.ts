@@ -5,6 +5,7 @@ import { type JournalChoice, type Outcome, isOutcome, measureLater, withRun } fr
 import { caveatLines } from '../report/caveats.js';
 import { measureLines } from '../report/measure-lines.js';
 import { failureLines } from '../report/outcome.js';
+import { reasonsOf } from '../report/sweep/results.js';
 import type { CommandContext } from './context.js';
 import { writeCsv } from './run-report.js';
 
@@ -27,9 +28,8 @@ export async function measureCommand(
     if (options.seriesCsv === undefined) return;
     const { variables = {}, seed } = (await journal.manifest(run))!;
     const { measures = [], caveats = [] } = figures;
-    const reason = failed && { reason: `${failed.name}: ${failed.detail}` };
     await writeCsv(context, status, options, () => [
-      { variables, seed, measures, caveats, verdict: failed ? 'failed' : 'held', ...reason },
+      { variables, seed, measures, caveats, verdict: failed ? 'failed' : 'held', ...reasonsOf(figures.checks) },
     ]);
   });
 }

@@ -2,10 +2,11 @@
 
 import { mkdirSync } from 'node:fs';
 import { mustBeWritable, UserError } from '@netreel/errors';
+import { undecidedCountOf } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
 import { measureLines } from '../report/measure-lines.js';
-import { computingLines, failureLines } from '../report/outcome.js';
+import { computingLines, failureLines, markOf } from '../report/outcome.js';
 import { type Entry, executeRuns, labelOf, orUserError, runsOf } from './batch.js';
 import { summarize } from './batch-summary.js';
 import type { CommandContext } from './context.js';
@@ -45,7 +46,8 @@ function entryLines({ ended, reproduce = '', ...run }: Entry): string[] {
   const { outcome, worker } = ended;
   const head = `${labelOf(run)}  ${(outcome.wallMs / 1000).toFixed(1)} s${worker === undefined ? '' : ` on ${worker}`}`;
   const details = [...measureLines(outcome.measures), ...caveatLines(outcome.caveats), ...computingLines(outcome)];
-  return outcome.verdict === 'held'
+  const mark = markOf(outcome.verdict === 'held', undecidedCountOf(outcome.checks));
+  return mark === '✓'
     ? [`✓ ${head}`, ...details]
-    : [`✗ ${head}`, ...details, ...failureLines(outcome), `again    ${reproduce}`, `run      ${outcome.run}`];
+    : [`${mark} ${head}`, ...details, ...failureLines(outcome), `again    ${reproduce}`, `run      ${outcome.run}`];
 }

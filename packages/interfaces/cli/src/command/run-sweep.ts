@@ -13,7 +13,7 @@ import {
 } from '../report/sweep/results.js';
 import { sweepLines } from '../report/sweep/terminal.js';
 import { type Entry, executeRuns, runsOf } from './batch.js';
-import { isFinished, rowOf, summarize } from './batch-summary.js';
+import { isFinished, isUndecided, rowOf, summarize } from './batch-summary.js';
 import type { CommandContext } from './context.js';
 import type { FileRuns } from './file-runs.js';
 import type { RunOptions } from './run.js';
@@ -45,11 +45,13 @@ async function reportSweep(
     points: pointsOf(rows),
     unfinished: entries.length - rows.length,
   };
-  const failed = entries.find(({ ended }) => !(ended instanceof UserError) && ended.outcome.verdict === 'failed');
+  const shown =
+    entries.find(({ ended }) => !(ended instanceof UserError) && ended.outcome.verdict === 'failed')
+    ?? entries.find(isUndecided);
   const lines = [
     ...sweepLines(results),
     ...computingLines(...entries.flatMap(({ ended }) => (ended instanceof UserError ? [] : ended.outcome))),
-    ...(failed ? [`again    ${failed.reproduce!}`] : []),
+    ...(shown ? [`again    ${shown.reproduce!}`] : []),
   ];
   (options.json === true ? context.err : context.out)(`${lines.join('\n').trimEnd()}\n`);
   const points = results.points.map(pointJson);
@@ -68,6 +70,7 @@ function pointJson({ variables, spreads, rows }: SweepPoint): object {
   const lists = {
     caveats: caveatTexts(rows),
     failures: rows.flatMap(({ seed, reason }) => (reason === undefined ? [] : { seed, reason })),
+    undecided: rows.flatMap(({ seed, undecided }) => (undecided === undefined ? [] : { seed, reason: undecided })),
     missing: rows.flatMap(({ seed, measures: all }) =>
       all.flatMap(({ name, missing }) => (missing === undefined ? [] : { seed, measure: name, reason: missing })),
     ),

@@ -28,7 +28,7 @@ export interface RunOptions extends OnOptions {
   readonly csv?: string;
   readonly seriesCsv?: string;
   readonly json?: boolean;
-  /** Caveats make a run fail. */
+  /** Caveats and undecided checks make a run fail. */
   readonly strict?: boolean;
   /** A file; for a batch, a folder. */
   readonly html?: string;

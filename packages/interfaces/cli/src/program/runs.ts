@@ -28,7 +28,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--csv <file>', 'write a row for each run, with its variables and measures')
     .option('--series-csv <file>', 'write a row for each value of each series, with its variables, seed and time')
     .option('--junit <file>', 'write the checks as JUnit XML')
-    .option('--strict', 'fail if the verdict does not cover something, such as a stand-in or an ignored setting')
+    .option('--strict', 'also fail for undecided checks, and for what the verdict does not cover, such as a stand-in')
     .action(async (files: string[], options: RunOptions) =>
       (await import('../command/run.js')).runCommand(context, files, options));
   addCommand(program, 'check', 'experiment', { runs: 'none' })
@@ -81,7 +81,7 @@ function addExplore(program: Command, context: CommandContext): void {
     .option('--time <duration>', 'wall-clock limit, shrinking included, such as 60s', seconds)
     .option('--run-time <duration>', 'wall-clock limit of one schedule (default: 20 times the run without faults, ' +
       'and at least 60s)', seconds)
-    .option('--strict', 'fail if the verdicts do not cover something, such as a stand-in or an ignored setting')
+    .option('--strict', 'also fail for undecided runs, and for what the verdicts do not cover, such as a stand-in')
     .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
     .option('--seed <number>', 'seed of the first run; later runs count up from it', seed, 1)
     .addOption(engine()).addOption(variable())

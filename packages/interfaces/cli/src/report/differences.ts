@@ -1,6 +1,14 @@
 // What came out differently in two runs, in users' terms: checks, commands, and the containers and networks at the end.
 
-import { type OpenedRun, isOutcome, recordsInOrder, storedFiles } from '@netreel/lab';
+import {
+  type OpenedRun,
+  type CheckOutcome,
+  complaintOf,
+  hasPassed,
+  isOutcome,
+  recordsInOrder,
+  storedFiles,
+} from '@netreel/lab';
 import { type FieldDifference, excerpts, fieldDifferences } from '@netreel/protocol';
 import type { Journal } from '@netreel/runtime';
 import { NEVER, formatTime } from '@netreel/sim';
@@ -84,10 +92,13 @@ async function checksOf({ journal, run }: ComparedRun): Promise<Map<string, stri
   const summary = await journal.summary(run);
   if (!isOutcome(summary)) return new Map([['verdict', 'unfinished']]);
   return new Map([
-    ['verdict', summary.verdict === 'held' ? 'passed' : 'failed'],
-    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'passed' : `failed (${detail})`] as const),
+    ['verdict', summary.verdict === 'failed' ? 'failed' : summary.checks.every(hasPassed) ? 'passed' : 'undecided'],
+    ...summary.checks.map((check) => [check.name, resultOf(check)] as const),
   ]);
 }
+
+const resultOf = (check: CheckOutcome): string =>
+  hasPassed(check) ? 'passed' : check.undecided ? `? (${complaintOf(check)})` : `failed (${check.detail})`;
 
 /** By `OCCURRENCE HOST: LINE`. Ids in a line are left out of the key: the other run may have drawn others. */
 async function commandsOf({ journal, run, lab }: ComparedRun): Promise<Map<string, RecordedCommand>> {

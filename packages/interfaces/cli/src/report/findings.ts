@@ -6,7 +6,8 @@ import type { CoverageSummary, FindingRecord } from '@netreel/explore';
 import { formatTime } from '@netreel/sim';
 
 /** The commands that repeat a finding and show it. */
-export function repeatLines({ file, recordedRun, stacks = [] }: FindingRecord): string[] {
+export function repeatLines({ file, recordedRun, stacks = [] }:
+  Pick<FindingRecord, 'file' | 'recordedRun' | 'stacks'>): string[] {
   const again = `  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`;
   const run = recordedRun === undefined ? ['last'] : runWords(recordedRun);
   const latest = stacks.filter((stack) =>

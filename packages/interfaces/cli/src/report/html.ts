@@ -2,15 +2,17 @@
 // the console.
 
 import { embeddedConsole } from '@netreel/console';
-import type { SearchRecord } from '@netreel/explore';
+import { type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
+import { counted } from '@netreel/text';
 import { anomalyLines } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
-import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
+import { type CheckOutcome, type Outcome, type Paths, doubtLines, hasPassed } from '@netreel/lab';
 import { caveatSection } from './caveats.js';
 import { escaped } from './markup.js';
 import { maskedConsole } from './masked-console.js';
+import { undecidedRemark } from './outcome.js';
 import { reportPage } from './report-page.js';
 import { plotSections } from './run-plots.js';
 import { type PlottedResult, complaintsBeside, headline, outputOf } from './steps.js';
@@ -31,28 +33,36 @@ const RUNS_MAX = 10;
 /** `report` is masked already; `redaction` is for the run that the page embeds. */
 export async function htmlReport(paths: Paths, report: ReportedRun, redaction: ReportRedaction): Promise<string> {
   const { name, lab, results, outcome, reproduce } = report;
-  const failed = outcome.checks.filter(({ held }) => !held);
-  const held = outcome.checks.length - failed.length;
-  const verdict = outcome.verdict === 'held' ? 'All checks passed'
-    : `${failed.length} of ${outcome.checks.length} checks failed`;
+  const { checks } = outcome;
+  const passed = checks.filter(hasPassed);
+  const undecided = checks.filter((check) => check.undecided);
+  const failed = checks.filter((check) => !check.held && !check.undecided);
+  const verdict = outcome.verdict === 'failed'
+    ? `${checks.filter(({ held }) => !held).length} of ${checks.length} checks failed${
+      undecidedRemark(undecided.length)}`
+    : undecided.length > 0 ? `? ${undecided.length} of ${checks.length} checks undecided` : 'All checks passed';
+  const state = outcome.verdict === 'held' && undecided.length > 0 ? 'undecided' : outcome.verdict;
   const embedded = await embeddedConsole(paths, [outcome.run], { mask: (data) => maskedConsole(data, redaction) });
-  return reportPage({ kind: 'run', name, verdict, state: outcome.verdict,
+  return reportPage({ kind: 'run', name, verdict, state,
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
-${evidenceSection(outcome)}${caveatSection(outcome.caveats)}
+${undecidedSection(undecided)}${evidenceSection(outcome)}${caveatSection(outcome.caveats)}
 ${await plotSections(results, outcome)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs)}</div>
 ${KEY}
 </section>
 <section><h2>Steps</h2><ol class="steps">${results.map((each) => step(judged(each, failed))).join('')}</ol></section>
-<section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${held} held</summary>
-<ul class="checks">${outcome.checks.map((check) => (check.held ? `<li>${escaped(check.name)}</li>` : '')).join('')}</ul>
+<section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${passed.length} held</summary>
+<ul class="checks">${passed.map((check) => `<li>${escaped(check.name)}</li>`).join('')}</ul>
 </details></section>
 <section><h2>The same run again</h2><pre class="command">${escaped(reproduce)}</pre>
 <p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);
 }
+
+const undecidedSection = (checks: readonly CheckOutcome[]): string =>
+  (checks.length === 0 ? '' : `<section><h2>What is undecided</h2>${checks.map(failure).join('')}</section>`);
 
 function evidenceSection({ checks }: Outcome): string {
   const lines = checks.flatMap(({ name, evidence }) => (evidence ? `${name}: ${evidence.text}` : []));
@@ -61,19 +71,24 @@ function evidenceSection({ checks }: Outcome): string {
 }
 
 export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
-  const { name, findings, runs, runsPerSecond, seed, id, caveats } = redaction.mask(search);
+  const { name, findings, runs, runsPerSecond, seed, id, caveats, undecided } = redaction.mask(search);
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
   const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly }) => failure({
     name: check, held: false,
     detail, ...(anomaly === undefined ? {} : { anomaly }),
     because: [...scheduleLines, ...stackLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
+  const doubts = (undecided?.groups ?? []).map((group): CheckOutcome => ({
+    name: `${group.check}, ${describeUndecidedRuns(group)}`, held: !group.isFailing, detail: group.detail,
+    undecided: group, ...(group.anomaly && { anomaly: group.anomaly }) }));
   const embedded = await embeddedConsole(paths, recorded,
     { searches: [search], mask: (data) => maskedConsole(data, redaction) });
   return reportPage({ kind: 'search', name,
-    state: findings.length === 0 ? 'held' : 'failed',
-    verdict: findings.length === 0 ? 'No run failed' : `${findings.length} finding${findings.length === 1 ? '' : 's'}`,
+    state: findings.length > 0 || undecided?.isFailing ? 'failed' : undecided ? 'undecided' : 'held',
+    verdict: findings.length > 0 ? counted(findings.length, 'finding')
+      : undecided ? '? No finding, but undecided runs' : 'No run failed',
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
-  `${caveatSection(caveats)}<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`,
+  `${caveatSection(caveats)}<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}${
+    undecidedSection(doubts)}</noscript>`,
   embedded.scripts);
 }
 
@@ -83,15 +98,17 @@ const shortTime = (at: SimTime): string => `${(Math.floor(at / MILLISECOND) / 10
 const KEY = '<p class="key"><span class="held"></span>command <span class="failed"></span>not as expected ' +
   '<span class="fault"></span>fault</p>';
 
-function failure({ name, detail, at, because = [], anomaly }: CheckOutcome): string {
+function failure(check: CheckOutcome): string {
+  const { name, detail, at, because = [], anomaly, undecided } = check;
   const when = at === undefined ? '' : `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
   const chain = because.length === 0 ? ''
     : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
   // The report's script draws the anomaly in place of its lines.
   const operations = anomaly === undefined ? ''
     : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
-  return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${operations}${
-    chain}</article>`;
+  const paragraphs = [detail, ...doubtLines(check)].map((line) => `<p>${escaped(line)}</p>`).join('');
+  return `<article class="failure${undecided ? ' undecided' : ''}"><h3>${undecided ? '? ' : ''}${escaped(name)}${
+    when}</h3>${paragraphs}${operations}${chain}</article>`;
 }
 
 /** A check is judged after the run, so its own result has no complaints. */

@@ -14,7 +14,7 @@ document.documentElement.dataset.theme = matchMedia('(prefers-color-scheme: dark
 interface Heading {
   readonly kind: string;
   readonly name: string;
-  readonly state: Outcome['verdict'] | 'unknown';
+  readonly state: Outcome['verdict'] | 'undecided' | 'unknown';
   readonly verdict: string;
   readonly table: Readonly<Record<string, string | number>>;
 }

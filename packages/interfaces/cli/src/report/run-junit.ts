@@ -1,6 +1,6 @@
 // Runs as JUnit XML: a suite for each scenario, and a test case for each check.
 
-import type { CheckOutcome, Outcome } from '@netreel/lab';
+import { type CheckOutcome, type Outcome, complaintOf, doubtLines, hasPassed } from '@netreel/lab';
 import { anomalyLines, describeCaveat, summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from './junit.js';
 
@@ -45,12 +45,17 @@ function runSuite({ name, outcome, reproduce }: Ran): TestSuite {
 
 function caseOf(check: CheckOutcome, reproduce: string): TestCase {
   const { name, held, detail, anomaly, because = [] } = check;
-  if (held) return { name };
+  if (hasPassed(check)) return { name };
   const lines = [
     detail,
     ...(anomaly === undefined ? [] : anomalyLines(anomaly)),
+    ...doubtLines(check),
     ...because.map((line) => `because ${line}`),
     reproduce,
   ];
-  return { name, text: lines.join('\n'), result: { element: 'failure', message: detail } };
+  return {
+    name,
+    text: lines.join('\n'),
+    result: { element: held ? 'skipped' : 'failure', message: complaintOf(check) },
+  };
 }

@@ -10,6 +10,7 @@ h1 { margin: 0 0 4px; font-size: 30px; line-height: 1.2; font-weight: 650; }
 h2 { margin: 36px 0 12px; font-size: 18px; font-weight: 600; }
 .verdict { margin: 0 0 18px; font-size: 18px; font-weight: 600; }
 .verdict.held { color: var(--good); } .verdict.failed { color: var(--bad); }
+.verdict.undecided, .table .undecided { color: var(--warn); }
 dl { display: flex; flex-wrap: wrap; gap: 8px 32px; margin: 0; }
 dt { color: var(--muted); font-size: 13px; } dd { margin: 0; font-variant-numeric: tabular-nums; }
 .timeline { background: var(--panel); border: 1px solid var(--line); border-radius: 8px; padding: 10px;
@@ -28,6 +29,7 @@ svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
 .key .fault { background: var(--warn); }
 .failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
   margin-bottom: 12px; overflow-wrap: anywhere; }
+.failure.undecided { border-color: var(--warn); }
 .failure h3 { margin: 0 0 4px; font-size: 16px; } .failure p { margin: 0; }
 .caveats { background: var(--panel); border: 1px solid var(--warn); border-radius: 8px; margin: 0;
   padding: 14px 18px 14px 36px; overflow-wrap: anywhere; }

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Experiment, ExploreFailed, explore, openRun } from '../index.js';
+import type { Recording } from '../recording.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-explore-'));
 beforeEach(() => {
@@ -51,6 +52,23 @@ it('a function that fails gives the shrunk schedule, its recording, and the line
   process.env['NETREEL_SCHEDULE'] = /NETREEL_SCHEDULE='(.*?)' /.exec(finding!.again)![1];
   const again = await failed(explore(keepsAValue, options));
   expect([again.runs, again.findings[0]!.schedule]).toEqual([1, finding!.schedule]);
+});
+
+it('undecided runs are no findings, and fail a search under defaults: 5', async () => {
+  const doubt = { reason: 'its clients were ended', remedy: 'keep them' };
+  const isUndecided: Experiment = async (lab) => {
+    await lab.host('host1').run('docker run -d --name db redis:7');
+    await lab.wait('10s');
+    const { recording } = lab as unknown as { recording: Recording };
+    recording.noteUndecided({ name: 'items', held: true, detail: 'not settled', undecided: doubt });
+  };
+  const warned = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const undecided = [{ check: 'items', runs: 2, ...doubt }];
+  expect(await explore(isUndecided, { ...OPTIONS, runs: 2 })).toMatchObject({ runs: 2, undecided });
+  expect(warned.mock.calls.join()).toContain('? items, in 2 runs, and without any fault: not settled');
+  const error = await failed(explore(isUndecided, { ...OPTIONS, runs: 2, lab: { ...OPTIONS.lab, defaults: 5 } }));
+  expect(error).toMatchObject({ findings: [], undecided, message: expect.stringContaining('keep them') });
+  warned.mockRestore();
 });
 
 it('what a function throws without any fault is thrown as it is', async () => {

@@ -22,7 +22,7 @@ import { warn } from '../options.js';
 import { nearestPlaces } from '../recording.js';
 import { asTexts } from '../scenario-run.js';
 import { ExploredFunction } from './explored-function.js';
-import { findingOf } from './finding.js';
+import { findingOf, undecidedRunsOf } from './finding.js';
 import { callerOf } from './thrown.js';
 import { ExploreFailed, type ExploreOptions, type ExploreOutcome, type Experiment, type Finding } from './types.js';
 
@@ -54,7 +54,7 @@ async function exploreFunction(explored: ExploredFunction, options: ExploreOptio
   if (repeated === '') return searched(explored, options);
   const findings = await explored.repeat(repeated);
   if (findings.length > 0) throw new ExploreFailed(findings, 1);
-  return { runs: 1, notes: [], neverReached: [], caveats: [] };
+  return { runs: 1, notes: [], neverReached: [], caveats: [], undecided: [] };
 }
 
 function checkOptions(subject: unknown, options: ExploreOptions): void {
@@ -105,13 +105,16 @@ async function searched(
   } finally {
     await pool.close();
   }
-  if (findings.length > 0) throw new ExploreFailed(findings, search.runs);
-  mask(search.lateLines()).forEach(warn);
+  const { groups = [], isFailing = false } = search.undecided.summary ?? {};
+  const undecided = mask(groups).map(undecidedRunsOf);
+  if (findings.length > 0 || isFailing) throw new ExploreFailed(findings, search.runs, undecided);
+  [...mask(search.lateLines()), ...undecided.map(({ text }) => text)].forEach(warn);
   const { sometimes } = search.coverage;
   return mask({
     runs: search.runs,
     notes: [...notes, ...search.lateLines()],
     caveats: search.caveats,
+    undecided,
     neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]),
   });
 }

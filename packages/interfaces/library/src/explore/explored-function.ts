@@ -14,6 +14,7 @@ import {
   faultSpanOf,
   longestWait,
   poolOf,
+  undecidedOf,
   waitOf,
 } from '@netreel/explore';
 import { shellWord } from '@netreel/text';
@@ -85,6 +86,7 @@ export class ExploredFunction {
       ...(behaviour && { behaviour }),
       ...(interleaving && { interleaving }),
       ...(computing && { computing }),
+      ...(planned.failsUndecided && { 'fail-undecided': true }),
       ...(services && { outside: Object.fromEntries(services) }),
     };
     const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
@@ -177,7 +179,8 @@ export class ExploredFunction {
     } catch (error) {
       if (error instanceof Error) recording.note(error);
       if (job === undefined) throw error;
-      failures.push(failureOf(error, this.callerFile, operator.until));
+      const failure = failureOf(error, this.callerFile, operator.until);
+      failures.push(recording.undecided.has(error) ? { ...failure, isUndecided: true } : failure);
     } finally {
       await lab.end();
     }
@@ -191,6 +194,7 @@ export class ExploredFunction {
         quiet: longestWait(results),
         span: { ...faultSpanOf(results), hasFinalSteps: true },
         failures: [...verdict.failures, ...failures],
+        undecided: undecidedOf([...recording.undecided.values()]),
       },
     };
   }

@@ -1,7 +1,13 @@
-// A finding of the search as a test gets it.
+// The findings and the undecided runs of a search as a test gets them.
 
-import { type Finding as Shrunk, findingLines, scheduleLines } from '@netreel/explore';
-import type { Finding } from './types.js';
+import {
+  type Finding as Shrunk,
+  type UndecidedGroup,
+  findingLines,
+  scheduleLines,
+  undecidedLines,
+} from '@netreel/explore';
+import type { Finding, UndecidedRuns } from './types.js';
 
 /** `again` is the command that repeats it, and `run` its recording. */
 export function findingOf(finding: Shrunk, again: string, run: string | undefined): Finding {
@@ -15,4 +21,9 @@ export function findingOf(finding: Shrunk, again: string, run: string | undefine
     ...(run === undefined ? {} : { run }),
     text: [...findingLines(finding), `  again    ${again}`, ...look].join('\n'),
   };
+}
+
+export function undecidedRunsOf(group: UndecidedGroup): UndecidedRuns {
+  const { check, detail, reason, remedy, runs, schedule } = group;
+  return { check, detail, reason, remedy, runs, schedule, text: undecidedLines(group).join('\n') };
 }

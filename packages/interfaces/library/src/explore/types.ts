@@ -39,6 +39,25 @@ export interface ExploreOutcome {
   readonly neverReached: readonly string[];
   /** What the verdicts do not cover. */
   readonly caveats: NonNullable<ScenarioOutcome['caveats']>;
+  /** The undecided runs, which also give a warning. */
+  readonly undecided: readonly UndecidedRuns[];
+}
+
+/** The runs in which one check was undecided for one reason. They are no findings, and are not shrunk. */
+export interface UndecidedRuns {
+  readonly check: string;
+  /** The anomaly of the first run. */
+  readonly detail: string;
+  /** Why it shows neither a failure nor a pass. */
+  readonly reason: string;
+  /** How to get a decision. */
+  readonly remedy: string;
+  /** The number of schedules, which leaves out the run without faults. */
+  readonly runs: number;
+  /** The faults and commands of the first run, one line each. */
+  readonly schedule: readonly string[];
+  /** All of this but the schedule, for people. */
+  readonly text: string;
 }
 
 /** A failure with the smallest schedule that has it. */
@@ -57,7 +76,7 @@ export interface Finding {
   readonly text: string;
 }
 
-/** A search that found something. Thrown by {@link explore}. */
+/** A search that found something, or whose undecided runs fail it. Thrown by {@link explore}. */
 export class ExploreFailed extends Error {
   override readonly name = 'ExploreFailed';
 
@@ -65,11 +84,13 @@ export class ExploreFailed extends Error {
   constructor(
     readonly findings: readonly Finding[],
     readonly runs: number,
+    readonly undecided: readonly UndecidedRuns[] = [],
   ) {
     super(
-      [`${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`, ...findings.map(({ text }) => text)].join(
-        '\n',
-      ),
+      [
+        `${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`,
+        ...[...findings, ...undecided].map(({ text }) => text),
+      ].join('\n'),
     );
   }
 }

@@ -3,7 +3,7 @@
 import { type Measurement, summariseCaveats } from '@netreel/views';
 import { describeWay } from '../way-lines.js';
 import { noteTexts } from './notes.js';
-import { type SweepRow, measurementOf } from './results.js';
+import { type SweepRow, decidedReasonOf, measurementOf } from './results.js';
 
 export type CsvRow = SweepRow & { readonly file?: string };
 type Cell = string | number | undefined;
@@ -92,8 +92,12 @@ function measureColumns(all: readonly Measurement[]): Column[] {
   });
 }
 
-const reasonOf = ({ reason, measures }: CsvRow): string =>
-  [reason, ...measures.map(({ name, missing }) => missing && `${name} is missing: ${missing}`)]
+const reasonOf = (row: CsvRow): string =>
+  [
+    decidedReasonOf(row),
+    row.undecided,
+    ...row.measures.map(({ name, missing }) => missing && `${name} is missing: ${missing}`),
+  ]
     .filter(Boolean)
     .join('; ');
 

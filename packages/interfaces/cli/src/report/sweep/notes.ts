@@ -2,7 +2,7 @@
 
 import { mergeCaveats, summariseCaveats } from '@netreel/views';
 import { leftOutRemark } from '../measure-notes.js';
-import { type SweepRow, measurementOf } from './results.js';
+import { type SweepRow, decidedReasonOf, measurementOf } from './results.js';
 
 /** The runs behind a dot or a line. */
 type Runs = readonly SweepRow[];
@@ -66,14 +66,16 @@ type Note = readonly [key: string, text: (rows: Runs) => string];
 function notesOf(own: Runs, measure: string): Note[] {
   const measurements = (rows: Runs) => rows.flatMap((row) => measurementOf(row, measure) ?? []);
   const failure = (row: SweepRow) =>
-    row.verdict === 'held'
+    decidedReasonOf(row) === undefined
       ? undefined
       : { what: row.verdict === 'error' ? 'no result' : 'a check failed', why: row.reason };
+  const doubt = ({ undecided }: SweepRow) =>
+    undecided === undefined ? undefined : { what: 'a check is undecided', why: undecided };
   const absence = (row: SweepRow) => {
     const why = measurementOf(row, measure)?.missing;
     return why === undefined ? undefined : { what: 'no value', why };
   };
-  const troubles = [failure, absence].flatMap((troubleOf) => {
+  const troubles = [failure, doubt, absence].flatMap((troubleOf) => {
     const keyOf = (row: SweepRow): string | undefined => {
       const trouble = troubleOf(row);
       return trouble && `${trouble.what} ${trouble.why?.replace(/[\d.]+/g, '') ?? ''}`;

@@ -6,12 +6,20 @@ import { caveatSection } from '../caveats.js';
 import { cell, htmlTable, measurementCell } from '../html-table.js';
 import { escaped } from '../markup.js';
 import { labelOfMeasure, leftOutRemark } from '../measure-notes.js';
+import { undecidedRemark } from '../outcome.js';
 import { figures } from '../plot/figures.js';
 import { reportPage } from '../report-page.js';
 import { waySection } from '../way-lines.js';
 import { caveatTexts } from './notes.js';
 import { sweepPlots } from './plots.js';
-import { type SweepPoint, type SweepResults, type SweepRow, measurementOf } from './results.js';
+import {
+  type SweepPoint,
+  type SweepResults,
+  type SweepRow,
+  decidedReasonOf,
+  measurementOf,
+  passedCountIn,
+} from './results.js';
 
 const CAVEATS_MAX = 20;
 const WAYS_MAX = 2000;
@@ -23,12 +31,20 @@ export async function sweepPage(results: SweepResults): Promise<string> {
   const { plots, notes } = sweepPlots(results);
   if (results.measures.length + plots.length === 0) notes.push('There is no measure to plot.');
   const runs = counted(rows.length, 'run');
-  const verdict = failed.length === 0 ? `${runs} passed` : `${failed.length} of ${runs} failed`;
+  const undecided = rows.filter((row) => row.undecided);
+  const verdict =
+    failed.length > 0
+      ? `${failed.length} of ${runs} failed${undecidedRemark(undecided.length)}`
+      : undecided.length > 0
+        ? `? ${undecided.length} of ${runs} undecided`
+        : `${runs} passed`;
+  const section = (title: string, listed: readonly SweepRow[]): string =>
+    listed.length === 0 ? '' : `<section><h2>${title}</h2>${runTable({ ...results, measures: [] }, listed)}</section>`;
   return reportPage(
     {
       kind: 'sweep',
       name,
-      state: failed.length + unfinished === 0 ? 'held' : 'failed',
+      state: unfinished > 0 ? 'failed' : stateOf(rows),
       verdict: unfinished === 0 ? verdict : `Interrupted: ${verdict}, ${unfinished} unfinished`,
       table: {
         swept: results.variables.join(', ') || 'seed',
@@ -41,7 +57,7 @@ export async function sweepPage(results: SweepResults): Promise<string> {
 <section><h2>Points</h2><p class="key">Each value is the median over the seeds, above their range.</p>
 ${pointTable(results)}</section>
 ${waysOfPoints(results)}
-${failed.length === 0 ? '' : `<section><h2>What failed</h2>${runTable({ ...results, measures: [] }, failed)}</section>`}
+${section('What failed', failed)}${section('What is undecided', undecided)}
 <section><h2>Runs</h2>${runTable(results, rows)}</section>`,
   );
 }
@@ -73,13 +89,12 @@ function pointTable({ variables, measures, points }: SweepResults): string {
   return htmlTable(
     [...variables, ...numbers.map(labelOfMeasure), 'runs passed'],
     points.map((point) => {
-      const held = point.rows.filter(({ verdict }) => verdict === 'held').length;
       return [
         ...variables.map((name) => cell(point.variables[name]!)),
         ...numbers.map(({ name, unit }) => spreadCell(point, name, unit)),
         point.rows.length === 0
           ? 'unfinished'
-          : coloured(`${held} of ${point.rows.length}`, held === point.rows.length)
+          : coloured(`${passedCountIn(point.rows)} of ${point.rows.length}`, point.rows)
             + cell('', ...caveatTexts(point.rows).filter((text) => !shared.has(text))),
       ];
     }),
@@ -106,12 +121,21 @@ function runTable({ variables, measures }: SweepResults, rows: readonly SweepRow
       ...variables.map((name) => cell(row.variables[name]!)),
       String(row.seed),
       ...measures.map(({ name }) => measurementCell(measurementOf(row, name))),
-      coloured(row.verdict === 'held' ? 'passed' : row.verdict, row.verdict === 'held')
-        + cell('', row.reason, row.caveats.length > 0 && counted(row.caveats.length, 'caveat')),
+      coloured(row.verdict !== 'held' ? row.verdict : row.undecided ? '? undecided' : 'passed', [row])
+        + cell(
+          '',
+          decidedReasonOf(row),
+          row.undecided,
+          row.caveats.length > 0 && counted(row.caveats.length, 'caveat'),
+        ),
       `<code>${escaped(row.run ?? '')}</code>`,
     ]),
   );
 }
 
-const coloured = (text: string, isHeld: boolean): string =>
-  `<span class="${isHeld ? 'held' : 'failed'}">${text}</span>`;
+const coloured = (text: string, rows: readonly SweepRow[]): string => `<span class="${stateOf(rows)}">${text}</span>`;
+
+function stateOf(rows: readonly SweepRow[]): 'held' | 'failed' | 'undecided' {
+  if (rows.some(({ verdict }) => verdict !== 'held')) return 'failed';
+  return passedCountIn(rows) < rows.length ? 'undecided' : 'held';
+}

@@ -1,7 +1,7 @@
 // What the reports of a sweep show. All of it is masked.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Outcome } from '@netreel/lab';
+import { type CheckOutcome, type Outcome, complaintOf } from '@netreel/lab';
 import type { Variables } from '@netreel/scenario';
 import { type CaveatGroup, type Measurement, type Sample, type Way, rounded } from '@netreel/views';
 
@@ -13,6 +13,8 @@ export interface SweepRow {
   readonly verdict: 'held' | 'failed' | 'error';
   /** The first failed check, or the error. */
   readonly reason?: string;
+  /** The first undecided check. It is also the `reason` if it alone has failed the run. */
+  readonly undecided?: string;
   readonly measures: readonly Measurement[];
   readonly caveats: readonly CaveatGroup[];
   readonly ways?: readonly Way[];
@@ -65,10 +67,26 @@ export interface SweepResults {
 
 export function rowOfOutcome(outcome: Outcome, variables: Variables = {}): SweepRow {
   const { seed, verdict, run, history, measures = [], caveats = [], ways } = outcome;
-  const failed = outcome.checks.find(({ held }) => !held);
-  const reason = failed && { reason: `${failed.name}: ${failed.detail}` };
-  return { variables, seed, verdict, ...reason, measures, caveats, ...(ways && { ways }), run, history };
+  const reasons = reasonsOf(outcome.checks);
+  return { variables, seed, verdict, ...reasons, measures, caveats, ...(ways && { ways }), run, history };
 }
+
+export function reasonsOf(checks: readonly CheckOutcome[]): Pick<SweepRow, 'reason' | 'undecided'> {
+  const described = (check: CheckOutcome): string => `${check.name}: ${complaintOf(check)}`;
+  const failing = checks.filter(({ held }) => !held);
+  const failed = failing.find((check) => !check.undecided) ?? failing[0];
+  const undecided = [...failing, ...checks].find((check) => check.undecided);
+  return { ...(failed && { reason: described(failed) }), ...(undecided && { undecided: described(undecided) }) };
+}
+
+/** Why the run has failed, unless that is its undecided check. */
+export const decidedReasonOf = ({ reason, undecided }: SweepRow): string | undefined =>
+  reason === undecided ? undefined : reason;
+
+export const undecidedCountIn = (rows: readonly SweepRow[]): number => rows.filter(({ undecided }) => undecided).length;
+
+export const passedCountIn = (rows: readonly SweepRow[]): number =>
+  rows.filter(({ verdict, undecided }) => verdict === 'held' && undecided === undefined).length;
 
 export const measurementOf = ({ measures }: SweepRow, name: string): Measurement | undefined =>
   measures.find((each) => each.name === name);

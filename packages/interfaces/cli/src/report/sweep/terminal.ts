@@ -4,7 +4,17 @@ import { type CaveatGroup, mergeCaveats, scaleFor, writeNumber, writeQuantity } 
 import { columns } from '../../command/table.js';
 import { caveatLines } from '../caveats.js';
 import { failedCount, labelOfMeasure } from '../measure-notes.js';
-import { type SweepPoint, type SweepResults, type SweepRow, assignments, measurementOf } from './results.js';
+import { markOf } from '../outcome.js';
+import {
+  type SweepPoint,
+  type SweepResults,
+  type SweepRow,
+  assignments,
+  decidedReasonOf,
+  measurementOf,
+  passedCountIn,
+  undecidedCountIn,
+} from './results.js';
 
 const NOTES_MAX = 10;
 const NAMED_POINTS_MAX = 4;
@@ -19,12 +29,13 @@ export function sweepLines({ variables, measures, points, unfinished }: SweepRes
     ...points.map((point) => {
       const { rows } = point;
       const others = rows.filter(({ verdict }) => verdict !== 'held');
-      const mark = `${others.length === 0 ? '✓' : '✗'}${rows.some(({ caveats }) => caveats.length > 0) ? '!' : ''}`;
+      const warning = rows.some(({ caveats }) => caveats.length > 0) ? '!' : '';
+      const mark = markOf(others.length === 0, undecidedCountIn(rows)) + warning;
       return [
         ...variables.map((name) => point.variables[name]!),
         ...numbers.map(({ name, unit }) => cellOf(point, name, unit)),
-        `${mark}${hasSeeds ? ` ${rows.length - others.length}/${rows.length}` : ''}`,
-        (others[0] ?? rows[0]!).run ?? '',
+        `${mark}${hasSeeds ? ` ${passedCountIn(rows)}/${rows.length}` : ''}`,
+        (others[0] ?? rows.find(({ undecided }) => undecided) ?? rows[0]!).run ?? '',
       ];
     }),
   ]);
@@ -93,7 +104,11 @@ function noteLines(rows: readonly SweepRow[]): string[] {
     if (!notes.has(key)) notes.set(key, { head, text: name + reason, count: 0 });
     notes.get(key)!.count++;
   };
-  for (const row of rows) if (row.reason !== undefined) add('✗', row, '', row.reason);
+  for (const row of rows) {
+    const reason = decidedReasonOf(row);
+    if (reason !== undefined) add('✗', row, '', reason);
+  }
+  for (const row of rows) if (row.undecided !== undefined) add('?', row, '', row.undecided);
   for (const row of rows) {
     for (const { name, missing } of row.measures)
       if (missing !== undefined) add('?', row, `${name} is missing: `, missing);
