@@ -1544,6 +1544,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/world':
         specifier: workspace:*
         version: link:../../cluster/world

@@ -19,6 +19,7 @@ const QUOTINGS: readonly ((text: string) => string)[] = [
 ];
 
 const inUrl = (text: string): string => encodeURIComponent(text).replaceAll("'", '%27');
+const inQuery = (text: string): string => text.replace(/[^@/:,#]+/g, inUrl);
 const inTemplate = (text: string): string => text.replaceAll('$', '$$$$');
 
 const COMMANDS: readonly ((password: string, quote: (text: string) => string) => string)[] = [
@@ -61,6 +62,7 @@ const WORKLOADS: readonly ((drawn: Drawn) => object)[] = [
   ({ line }) => ({ ...GROUP, add: 'echo $target $value', read: 'true $target', leader: `${line} $target` }),
   ({ line }) => ({ to: 'tcp://host1:80', run: line }),
   ({ password }) => ({ ...OPERATIONS, session: `postgres://app:${inUrl(password)}@host1/app` }),
+  ({ password }) => ({ ...OPERATIONS, session: `jdbc:postgresql://host1:5432/app?password=${inQuery(password)}` }),
   ({ password }) => ({ ...OPERATIONS, read: { client: `redis://app:${inTemplate(password)}@host1:6379` } }),
   ({ password }) => ({ ...WEB, headers: { Authorization: `Bearer ${inTemplate(password)}` } }),
   ({ password }) => ({ ...WEB, login: { http: 'POST /', body: { password: inTemplate(password) } } }),

@@ -8,4 +8,6 @@ export { type ShellLine, joinShell, operands, sh } from './shell-line.js';
 export { posixWord, shellWord, singleQuoted } from './shell-word.js';
 export { shortList } from './short-list.js';
 export { didYouMean, similar } from './similar.js';
+export { isPasswordParameter, splitUrl } from './url-parts.js';
+export { URL_PASSWORDS, maskUrlPasswords } from './url-passwords.js';
 export { type FlowValue, composeValue, yamlFlow } from './yaml-flow.js';

@@ -3,6 +3,7 @@
 
 import { isIP } from 'node:net';
 import { type PeerCertificate, checkServerIdentity } from 'node:tls';
+import { splitUrl } from '@netreel/text';
 
 /** One server. */
 export interface ServerPlace {
@@ -81,10 +82,10 @@ function sentinelAddress(text: string): ServerAddress {
 export const natsAddress = (text: string): ServerAddress => addressOf(text, NATS, 'nats://HOST:PORT');
 
 function addressOf(text: string, schemes: Schemes, shape: string): ServerAddress {
-  // A comma may stand in a password, but not before the next address.
   const parts = text
     .trim()
-    .split(/[\s,]+(?=[a-z+]+:\/\/)|\s*,\s*(?=[^@]*$)|\s+/i)
+    .split(/[\s,]+(?=[a-z+]+:\/\/)/i)
+    .flatMap(listedServers)
     .filter((part) => part !== '');
   let address: ServerAddress | undefined;
   for (const part of parts) {
@@ -109,6 +110,13 @@ function addressOf(text: string, schemes: Schemes, shape: string): ServerAddress
   return address;
 }
 
+/** A comma may stand in a password, in the login or in the query. */
+function listedServers(text: string): string[] {
+  const { query } = splitUrl(text.replace(/^[a-z+]+:\/\//i, ''));
+  const servers = text.slice(0, text.length - query.length).split(/\s*,\s*(?=[^@]*$)|\s+/);
+  return [...servers.slice(0, -1), servers.at(-1)! + query];
+}
+
 /** `before`: an address without a scheme is like the one before it. */
 function readOne(text: string, before: ServerAddress | undefined, schemes: Schemes, shape: string): ServerAddress {
   const isPath = text.startsWith('/') && schemes === REDIS;
@@ -118,10 +126,10 @@ function readOne(text: string, before: ServerAddress | undefined, schemes: Schem
   if (name === undefined || scheme === undefined) {
     throw new WrongAddress(`expected ${shape}${named === undefined ? '' : `, not ${named}://`}`);
   }
-  // Whatever stands before the last @ is the user's, also what should have been encoded.
-  const at = rest.lastIndexOf('@');
-  const who = credentials(rest.slice(0, Math.max(at, 0)));
-  const where = rest.slice(at + 1);
+  const { login = '', place: server, query: parameters, isAmbiguous } = splitUrl(rest);
+  if (isAmbiguous) throw new WrongAddress('write ? in a password as %3F, and @ in a parameter as %40');
+  const who = credentials(login);
+  const where = server + parameters;
   if (name === 'unix') {
     const [path = '', query = ''] = where.split('?');
     if (!path.startsWith('/')) throw new WrongAddress('expected unix:///PATH/OF/THE/SOCKET');
@@ -129,7 +137,7 @@ function readOne(text: string, before: ServerAddress | undefined, schemes: Schem
     return { places: [{ host: '', port: 0, path: unescaped(path) }], tls: false, ...who, database, shown: path };
   }
   const [, bracketed, plain = '', port, path = ''] =
-    /^(?:\[([\da-f:.]+)\]|([^\s:/?#[\]]+))(?::(\d{1,5}))?(\/[^?#]*)?(?:[?#].*)?$/i.exec(where) ?? [];
+    /^(?:\[([\da-f:.]+)\]|([^\s:/?#;&=[\]]+))(?::(\d{1,5}))?(\/[^?#]*)?(?:[?#].*)?$/i.exec(where) ?? [];
   const host = bracketed ?? plain;
   if (host === '' || Number(port ?? 1) > 65_535 || Number(port ?? 1) === 0) {
     throw new WrongAddress(`expected ${shape} behind ${name}://`);

@@ -24,6 +24,8 @@ describe('the address of a Redis', () => {
     ['redis://alone@host', { user: '', password: 'alone' }],
     ['redis://ann:p@ss/w#r?d@host/1', { user: 'ann', password: 'p@ss/w#r?d', database: 1 }],
     ['redis://ann:100%,really@host', { user: 'ann', password: '100%,really', places: [at('host', 6379)] }],
+    ['redis://host:7000?password=a@b', { places: [at('host', 7000)], shown: 'redis://host:7000' }],
+    ['redis://a,b?password=c,d', { places: [at('a', 6379), at('b', 6379)] }],
     ['redis://[::1]:7000/0', { places: [at('::1', 7000)], shown: 'redis://[::1]:7000' }],
     [
       '/run/redis/redis.sock',

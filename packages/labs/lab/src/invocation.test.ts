@@ -95,6 +95,8 @@ it('a file is never taken for an option', () => {
 
 it.each([
   ['redis://me:p@ss:w$&rd@db:6379/1', 'redis://me:***@db:6379/1'],
+  ['redis://db:6379?password=a@b&c&db=1', 'redis://db:6379?password=***&db=1'],
+  ['redis+sentinel://a:1/main?sentinelPassword=x@y', 'redis+sentinel://a:1/main?sentinelPassword=***'],
   ['rediss://:secret@db', 'rediss://:***@db'],
   ['--onn=redis://secret@db', '--onn=redis://***@db'],
   ['redis:/me:secret@db', 'redis:/me:***@db'],

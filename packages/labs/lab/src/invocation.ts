@@ -3,7 +3,7 @@
 
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { shellWord } from '@netreel/text';
+import { isPasswordParameter, shellWord, splitUrl } from '@netreel/text';
 
 /** What of a process tells how it was called. */
 export interface Caller {
@@ -42,11 +42,15 @@ export function noteReference(run: string, words: readonly string[]): void {
 export function hidePasswords(text: string, words: readonly string[]): string {
   let hidden = text;
   for (const word of words) {
+    const [, rest = ''] = /(?:rediss?|sentinel|unix|nats|tls):\/*(.*)/is.exec(word) ?? [];
+    const { login = '', query, isAmbiguous } = splitUrl(rest);
+    const written = isAmbiguous ? rest.slice(0, rest.lastIndexOf('@')) : login;
     // Without a colon, all that stands before the @ is the password.
-    const [, user = '', password] = /(?:rediss?|sentinel|unix|nats|tls):\/*([^:]*:)?(.+)@/is.exec(word) ?? [];
+    const [, user = '', password] = /^([^:]*:)?(.+)$/s.exec(written) ?? [];
     if (password !== undefined) hidden = hidden.replaceAll(`${user}${password}@`, () => `${user}***@`);
-    const [parameter] = /sentinelPassword=[^&]+/.exec(word) ?? [];
-    if (parameter !== undefined) hidden = hidden.replaceAll(parameter, 'sentinelPassword=***');
+    for (const [parameter, name = ''] of query.matchAll(/([\w.-]+)=.+?(?=&[A-Za-z_][\w.-]*=|$)/gs)) {
+      if (isPasswordParameter(name)) hidden = hidden.replaceAll(parameter, `${name}=***`);
+    }
   }
   return hidden;
 }

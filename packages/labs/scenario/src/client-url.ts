@@ -2,6 +2,7 @@
 // The messages never repeat a URL, which may have a password.
 
 import type { DatabaseLogin, ProtocolOperation } from '@netreel/load';
+import { isPasswordParameter, splitUrl } from '@netreel/text';
 
 export interface ClientUrl {
   readonly scheme: string;
@@ -11,12 +12,16 @@ export interface ClientUrl {
   readonly address: string;
   readonly path: string;
   readonly parameters: readonly (readonly [name: string, value: string])[];
+  /** The address may be a part of the password. */
+  readonly isAmbiguous: boolean;
 }
 
 const ALIASES = new Map(Object.entries({ postgresql: 'postgres', mariadb: 'mysql', valkey: 'redis', zk: 'zookeeper' }));
-/** JDBC and SQLAlchemy add to the scheme. A password, and a user who has one, may have any character. */
-const URL_PARTS =
-  /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:([^:]*(?=:)|[^:/?]*)(?::(.*))?@)?([^\s/@?]+)(?:\/([^?]*))?(?:\?(.*))?$/;
+/** JDBC and SQLAlchemy add to the scheme. */
+const SCHEME = /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(.*)$/;
+const PLACE_AND_QUERY = /^([^\s/@?#;&=]+)(?:\/([^?]*))?(?:\?(.*))?$/;
+const AMBIGUOUS = 'the URL is ambiguous: write ? in a password as %3F, and @ in a parameter as %40';
+const AFTER_PASSWORD = 'what follows an & in the password (write it as %26)';
 const TLS_PARAMETER = /^(ssl-?mode|ssl|tls|usessl|requiressl)$/i;
 const WITHOUT_TLS = /^(disabled?|allow|prefer(red)?|false|0)$/i;
 const NO_TLS = "the built-in clients speak no TLS; use the server's own client program as session";
@@ -37,6 +42,7 @@ export const isUrl = (text: string): boolean => /^(jdbc:)?[\w+]+:\/\//.test(text
 /** A text says what is wrong. */
 export function databaseLoginOf(text: string): DatabaseLogin | string {
   const url = partsOf(text);
+  if (url?.isAmbiguous) return AMBIGUOUS;
   const kind = url?.scheme;
   if (url === undefined || (kind !== 'postgres' && kind !== 'mysql'))
     return 'expected a URL of postgres or mysql, such as postgres://user:password@$target/database';
@@ -65,6 +71,7 @@ export function databaseLoginOf(text: string): DatabaseLogin | string {
 /** A text says what is wrong. The login is not percent-encoded. Maintenance and feeds have no `type` to check. */
 export function builtInClientOf(type: string | undefined, text: string, command?: string): ProtocolOperation | string {
   const url = partsOf(text);
+  if (url?.isAmbiguous) return AMBIGUOUS;
   if (url !== undefined && url.scheme in USUAL_USERS) return 'the URL of a database belongs to session or transactions';
   if (url !== undefined && demandsTls(url)) return NO_TLS;
   if (url === undefined || !Object.hasOwn(CLIENT_OPERATIONS, url.scheme))
@@ -98,11 +105,44 @@ export function builtInClientOf(type: string | undefined, text: string, command?
 
 export function partsOf(text: string): ClientUrl | undefined {
   // Clients of NATS take a list of whole URLs. The first one's login serves all.
-  const joined = text.trim().replace(/,\s*\w+:\/\/(?:[^,@]*@)?/g, ',');
-  const [, scheme, user = '', password, address, path = '', query = ''] = URL_PARTS.exec(joined) ?? [];
+  const urls = listedUrls(text.trim()).map(partsOfOne);
+  if (!urls.every((url) => url !== undefined)) return undefined;
+  return {
+    ...urls[0]!,
+    address: urls.map(({ address }) => address).join(','),
+    path: urls.at(-1)!.path,
+    parameters: urls.flatMap(({ parameters }) => parameters),
+    isAmbiguous: urls.some(({ isAmbiguous }) => isAmbiguous),
+  };
+}
+
+/** A query ends the list, since a password in it may look like another URL. */
+function listedUrls(text: string): string[] {
+  const { query } = splitUrl(text.replace(/^.*?:\/\//, ''));
+  const urls = text.slice(0, text.length - query.length).split(/,\s*(?=\w+:\/\/)/);
+  return [...urls.slice(0, -1), urls.at(-1)! + query];
+}
+
+function partsOfOne(text: string): ClientUrl | undefined {
+  const [, scheme, rest = ''] = SCHEME.exec(text) ?? [];
+  const { login = '', place, query, isAmbiguous } = splitUrl(rest);
+  // A password, and a user who has one, may have any character. Without a password, the @ belongs to the path.
+  const hasLogin = /:|^[^/?]*$/.test(login);
+  const [, user = '', password] = hasLogin ? /^([^:]*)(?::(.*))?$/.exec(login)! : [];
+  const [, address, path = '', pairs = ''] = PLACE_AND_QUERY.exec(hasLogin ? place + query : rest) ?? [];
   if (scheme === undefined || address === undefined) return undefined;
-  const parameters = [...query.matchAll(/([^&=]+)=?([^&]*)/g)].map(([, name, value]) => [name!, value!] as const);
-  return { scheme: ALIASES.get(scheme) ?? scheme, user, password, address, path, parameters };
+  const parameters = parametersOf(pairs);
+  return { scheme: ALIASES.get(scheme) ?? scheme, user, password, address, path, parameters, isAmbiguous };
+}
+
+/** Messages name parameters, so one that is probably the rest of a password loses its name. */
+function parametersOf(query: string): ClientUrl['parameters'] {
+  let followsPassword = false;
+  return Array.from(query.matchAll(/([^&=]+)=?([^&]*)/g), ([pair, name = '', value = '']) => {
+    if (followsPassword && !/^[A-Za-z_][\w.-]*=/.test(pair) && !TLS_PARAMETER.test(name)) return [AFTER_PASSWORD, ''];
+    followsPassword = isPasswordParameter(name);
+    return [name, value];
+  });
 }
 
 const demandsTls = ({ scheme, parameters }: ClientUrl): boolean =>

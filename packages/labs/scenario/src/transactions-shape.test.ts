@@ -38,6 +38,14 @@ it.each([
     { settings: { options: '-c a=b' }, ignored: ['connect_timeout'] },
   ],
   ['mysql://me:a?b@c@db/app?charset=utf8mb4&parseTime=true', { password: 'a?b@c', ignored: ['parseTime'] }],
+  [
+    'jdbc:postgresql://db:5432/app?user=me@corp&password=a@b/c?d#e:f,g://h',
+    { address: 'db:5432', database: 'app', user: 'me@corp', password: 'a@b/c?d#e:f,g://h' },
+  ],
+  ['mysql://me:x@db?password=a@b', { address: 'db', user: 'me', password: 'a@b' }],
+  ['mysql://db?password=a&b@c&d', { address: 'db', ignored: Array(2).fill(expect.stringContaining('as %26')) }],
+  ['postgres://me:a,b@c@one, postgres://me:a,b@c@two/app', { address: 'one,two', password: 'a,b@c', database: 'app' }],
+  ['postgres://db/a@b', { address: 'db', database: 'a@b' }],
 ])('takes %s', (url, session) => {
   expect(read(client(url)).plan.operations[0]!.transport).toMatchObject({ session });
 });
@@ -51,6 +59,8 @@ it.each([
   [client('oracle://db'), 'expected a URL of postgres or mysql'],
   [client('postgres://a,b/db?target_session_attrs=best'), 'must be one of any, read-write'],
   [client('postgres://db?sslmode=require'), 'speak no TLS'],
+  [client('postgres://me:a@b?c=d@db'), 'the URL is ambiguous'],
+  [client('postgres://db:5432;password=a@b'), 'expected a URL of postgres or mysql'],
   [client('postgres://$target'), '$target needs the key to'],
   [client('mysql://db', 'read uncommitted'), 'promises none of the checks'],
   [client('mysql://db', 'snapshot'), 'serializable'],

@@ -1,6 +1,7 @@
 // The places in a command, a connection string or a configuration that show a value to be a credential.
 
 import { namesPassword, namesSecret, namesToken } from '@netreel/scenario';
+import { URL_PASSWORDS } from '@netreel/text';
 import { isShortWord, randomPartsOf } from './harmless.js';
 
 export interface Placed {
@@ -10,7 +11,6 @@ export interface Placed {
 
 type Header = readonly [name: string, value: string];
 
-export const URL_PASSWORD = /:\/\/[^\s:/@]*:([^\s/]+)@/dg;
 /** The DSNs of Go's MySQL driver and of Oracle. */
 export const DSN_PASSWORD = /(?<![\w.-])[\w.-]+:(?!\/\/)([^\s"]+)@(?:tcp6?|unix)\(|:thin:\w+\/([^\s@]+)@/dg;
 
@@ -32,7 +32,7 @@ const LEADS = [
   String.raw`${NOT_DOCKER}(?=${SHORT_OPTION}${WITHIN}${USER_OPTION})${SHORT_OPTION}`,
   String.raw`${NOT_DOCKER} --user[ =]["']?[^\s:]+:`,
 ];
-const PLACES = [URL_PASSWORD, DSN_PASSWORD, ...LEADS.map((lead) => new RegExp(lead + WORD, 'dg'))];
+const PLACES = [...URL_PASSWORDS, DSN_PASSWORD, ...LEADS.map((lead) => new RegExp(lead + WORD, 'dg'))];
 
 /** `NAME=value`, `"NAME": "value"` and `--NAME value`. The lookahead finds pairs within values too. */
 const PAIR = new RegExp(String.raw`(?<![\w.-])(?=(?:([\w.-]+)(?:=|\\?": ?(?=\\?"))|--([\w-]+) (?!-))${WORD})`, 'dg');

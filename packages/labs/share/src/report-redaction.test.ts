@@ -80,6 +80,8 @@ it.each([
   ['"a\\nhunter2"', '"a\\n***"'],
   ['cut writte… and …nline', 'cut ***… and …***'],
   ['postgres://postgres:postgres@postgres', 'postgres://postgres:***@postgres'],
+  ['mysql://me:un/known@db', 'mysql://me:***@db'],
+  ['redis://db:6379?password=un@kno&wn&db=1', 'redis://db:6379?password=***&db=1'],
   ['redis-cli -h miniflux -a miniflux ping', 'redis-cli -h miniflux -a *** ping'],
   ["{ user: 'ab', password: 'ab' }", "{ user: 'ab', password: '***' }"],
   [`Basic ${btoa('me:ab')}`, 'Basic ***'],

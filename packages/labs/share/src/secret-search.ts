@@ -1,7 +1,8 @@
 // Finds secrets in a text: whole, quoted, encoded, or cut where a line was shortened.
 
+import { URL_PASSWORDS } from '@netreel/text';
 import { randomPartsOf } from './harmless.js';
-import { DSN_PASSWORD, URL_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
+import { DSN_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
 import { VALUE_LENGTH_MIN } from './secret-values.js';
 import { encodingsOf, spellingsOf } from './spellings.js';
 
@@ -151,7 +152,9 @@ function credentialsIn(text: string): Span[] {
     /^[ -~]*:\P{Cc}*$/u.test(Buffer.from(data!, 'base64').toString()),
   );
   // In JSON, a URL with a port can be followed by another field with an @.
-  const urls = [...text.matchAll(URL_PASSWORD)].filter(([, found]) => !/^\d+\\*["',?]/.test(found!));
+  const urls = (text.includes('://') ? URL_PASSWORDS : [])
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .filter(([whole]) => !/^:\/\/[^:]*:\d+\\*["',?]/.test(whole));
   const tokens = [...text.matchAll(BEARER)].filter(([, token]) => randomPartsOf(token!).length > 0);
   const dsns = /@(?:tcp|unix)|:thin:/.test(text) ? [...text.matchAll(DSN_PASSWORD)] : [];
   return [...urls, ...dsns, ...logins, ...tokens].map(({ indices }) => indices![1] ?? indices![2]!);

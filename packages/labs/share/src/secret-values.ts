@@ -5,16 +5,11 @@ import { unescape } from 'node:querystring';
 import { keptBytes } from '@netreel/protocol';
 import { mayNameSecret } from '@netreel/scenario';
 import { type LabSpec, possibleSecretKeys } from '@netreel/sim';
+import { URL_PASSWORDS } from '@netreel/text';
 import type { Scenario } from '@netreel/world';
 import type { Given, Variable } from './given.js';
 import { randomPartsOf } from './harmless.js';
-import {
-  URL_PASSWORD,
-  credentialHeadersAmong,
-  credentialHeadersIn,
-  passwordsAmong,
-  passwordsIn,
-} from './password-places.js';
+import { credentialHeadersAmong, credentialHeadersIn, passwordsAmong, passwordsIn } from './password-places.js';
 import { secretFiles } from './secrets.js';
 import { type Word, unquote } from './unquote.js';
 import { secretsOfVariable } from './variable-secrets.js';
@@ -128,7 +123,7 @@ export function valuesIn(text: string): string[] {
     ...settingsIn(text)
       .filter(([name]) => mayNameSecret(name))
       .map(([, value]) => value),
-    ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
+    ...URL_PASSWORDS.flatMap((pattern) => [...text.matchAll(pattern)]).map(([, password]) => password!),
     ...(text.match(BARE_VALUE) ?? []),
     ...possibleSecretKeys(text),
   ].filter(isLong);

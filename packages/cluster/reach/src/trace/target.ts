@@ -1,5 +1,6 @@
 // Reads an address as a program has it in its settings.
 
+import { splitUrl } from '@netreel/text';
 import { parseAddress } from '@netreel/wire';
 
 export interface Target {
@@ -47,11 +48,14 @@ export function readTarget(typed: string): Target | string {
   const text = typed.trim();
   if (text.length > LENGTH_MAX) return `it is longer than ${LENGTH_MAX} characters`;
   if (parseAddress(text) !== undefined) return { protocol: 'ping', host: text, port: 0 };
-  const url = /^(?:jdbc:)?([a-z][\w+.-]*):\/\/(?:[^/?#]*@)?([^/?#;]*)/i.exec(text);
+  const url = /^(?:jdbc:)?([a-z][\w+.-]*):\/\/(.*)/is.exec(text);
   if (url !== null) {
     const scheme = url[1]!.toLowerCase();
     const port = SCHEME_PORTS.get(scheme) ?? SCHEME_PORTS.get(scheme.replace(/\+(?!srv)\w+$/, ''));
-    const target = readEndpoint(url[2]!, scheme === 'udp' ? 'udp' : 'tcp', port ?? 0);
+    const endpoint = endpointOfUrl(scheme, url[2]!);
+    if (endpoint === undefined)
+      return 'the URL is ambiguous: write ? in a password as %3F, and @ in a parameter as %40';
+    const target = readEndpoint(endpoint, scheme === 'udp' ? 'udp' : 'tcp', port ?? 0);
     if (typeof target !== 'string' && (scheme === 'http' || scheme === 'https')) return { ...target, scheme };
     return typeof target !== 'string' && target.protocol === 'ping'
       ? `${scheme}:// has no usual port, so the URL needs one`
@@ -62,6 +66,14 @@ export function readTarget(typed: string): Target | string {
   return typeof target !== 'string' && target.protocol === 'ping' && protocol !== undefined
     ? `/${protocol} needs a port`
     : target;
+}
+
+/** Undefined if the host may be a part of a password. */
+function endpointOfUrl(scheme: string, rest: string): string | undefined {
+  // Paths and queries of the web often have an @, and its clients follow RFC 3986. A password needs a colon.
+  const isStrict = /^(http|ws)s?$/.test(scheme) || !rest.includes(':');
+  const { place, isAmbiguous } = splitUrl(isStrict ? rest.replace(/[/?#].*/s, '') : rest);
+  return isAmbiguous ? undefined : place.replace(/[/?#;].*/s, '');
 }
 
 function readEndpoint(text: string, protocol: 'tcp' | 'udp', usualPort: number): Target | string {

@@ -16,6 +16,7 @@ import {
   textOf,
   thisMachine,
 } from '../docker-config.js';
+import { maskUrlPasswords } from '@netreel/text';
 import { SourceError } from '../resolve/resolution.js';
 import { asksEngine, engineAddress } from '../settings.js';
 
@@ -89,7 +90,7 @@ function socketFlaw({ address }: EngineEndpoint): string {
   }
 }
 
-export const shownAddress = ({ address }: EngineEndpoint): string => address.replace(/(\/\/[^/:]*):[^/]*@/, '$1:***@');
+export const shownAddress = ({ address }: EngineEndpoint): string => maskUrlPasswords(address);
 
 function namedEndpoint(named: string, machine: UserMachine): EngineEndpoint {
   const { DOCKER_TLS_VERIFY: verifies, DOCKER_TLS: encrypts, DOCKER_CERT_PATH: folder } = machine.environment;

@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import type { FailureKind } from '@netreel/sim';
+import { splitUrl } from '@netreel/text';
 import { isPlainName, isPort, isSecretKey, usualPort } from './settings.js';
 
 export interface LoggedError {
@@ -88,7 +89,10 @@ export function errorIn(line: string, names: ReadonlySet<string>): LoggedError |
 export function withoutSecrets(line: string): string {
   return line
     .replace(/\\+(["'/])/g, '$1')
-    .replace(/:\/\/[^\s"]*@/g, '://')
+    .replace(/(?<=:\/\/)[^\s"]*@[^\s"]*/g, (rest) => {
+      const { place, isAmbiguous } = splitUrl(rest);
+      return isAmbiguous ? '' : place;
+    })
     .replace(/(:\/\/[^\s/?"']*)[/?][^\s"']*/g, '$1')
     .replace(/\b(password|secret|token|bearer|basic|credentials?)( is)? \S+/gi, '')
     .replace(/(?<![\w.-])([\w.-]+)["']?(?:=|: |:(?=["']))/g, (all, key: string) =>

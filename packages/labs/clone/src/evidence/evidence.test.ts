@@ -43,6 +43,7 @@ refused db 80 | curl: (7) Failed to connect to db port 80 after 1 ms: Couldn't c
 refused db 80 | System.Net.Http.HttpRequestException: Connection refused (db:80)
 refused db | ERROR 2003 (HY000): Can't connect to MySQL server on 'db' (111)
 refused db 5672 | Cannot connect to amqp://joe:sesame@db:5672//: [Errno 111] Connection refused.
+refused db 5672 | Cannot connect to amqp://db:5672/?password=a@sesame:4711 [Errno 111] Connection refused.
 refused | SQLSTATE[HY000] [2002] Connection refused
 no-route 10.1.0.9 80 | (113)No route to host: AH00957: attempt to connect to 10.1.0.9:80 (*) failed
 timed-out 10.1.0.9 80 | {"remote_addr":"10.9.9.9:5123","msg":"dial tcp 10.1.0.9:80: i/o timeout"}
@@ -138,6 +139,7 @@ db:5432 | SOURCE=jdbc:postgresql://db/shop?user=joe@sesame&password=sesame
 db:6432 | DSN=password='a host=sesame' host=db port=6432
 pg:1433 | ConnectionStrings__Main=Server=tcp:pg,1433;Password=sesame
 pg:3306 | SOURCE=sesame:4711@tcp(pg:3306)/shop
+db:5432 | SOURCE=postgres://db:5432?password=a@sesame:4711
 a:27017 b:27018 | MONGO=mongodb://joe:sesame@a:27017,b:27018/shop
 a:9092 b:9092 | BOOTSTRAP_SERVERS=a:9092,b:9092
 db:6379 | CACHE=db:6379,password=sesame:4711

@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import { stripVTControlCharacters } from 'node:util';
 import { FrameReader } from '@netreel/docker-socket';
 import { UserError } from '@netreel/errors';
+import { splitUrl } from '@netreel/text';
 import { type Cluster, splitPair, valuesOf } from '../cluster.js';
 import { type ApiContainer, type ApiListedContainer, list, timeMs } from '../read/api.js';
 import { type EngineReader, SERVICE_LABEL } from '../read/engine-reader.js';
@@ -100,9 +101,16 @@ export function unlessRefused(error: unknown): undefined {
 export function secretsOf({ containers, services }: Cluster): string {
   return [...containers, ...services]
     .flatMap((item) => valuesOf(item, 'env').map(splitPair))
-    .map(([key, value]) => (isSecretKey(key) ? value : (/:\/\/[^:]*:(.*)@/.exec(value)?.[1] ?? '')))
+    .flatMap(([key, value]) => (isSecretKey(key) ? value : passwordsOfUrl(value)))
     .join('\n')
     .toLowerCase();
+}
+
+function passwordsOfUrl(text: string): string[] {
+  const { login = '', query, isAmbiguous } = splitUrl(/:\/\/(.*)/s.exec(text)?.[1] ?? '');
+  const inLogin = isAmbiguous ? /:\/\/[^:]*:(.*)@/.exec(text) : /:(.*)/s.exec(login);
+  const inQuery = [...query.matchAll(/([\w.-]+)=(.+?)(?=[;&][\w.-]+=|$)/gs)].filter(([, key]) => isSecretKey(key!));
+  return [inLogin?.[1] ?? '', ...inQuery.map(([, , value]) => value!)];
 }
 
 export function hostNamesOf(directory: Directory, party: Party): Set<string> {

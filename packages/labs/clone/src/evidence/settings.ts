@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import { mayNameSecret } from '@netreel/scenario';
+import { splitUrl } from '@netreel/text';
 import { type Mention, type Runnable, splitPair, valuesOf } from '../cluster.js';
 import { FLAG, HIDDEN, KEY, PLAIN_WORDS, SECRET_FLAG, VALUE_LENGTH_MAX } from '../privacy/vocabulary.js';
 
@@ -104,13 +105,10 @@ function inUrl(url: string, isKnown: IsKnown): Found[] {
   const [, written, rest = ''] = /^(?:\w+:){0,2}([\w+]+):\/\/(.*)$/s.exec(url) ?? [];
   const scheme = written?.toLowerCase();
   if (scheme === undefined || LOCAL_SCHEME.test(scheme)) return [];
-  // An unescaped password may contain any character, so the last @ ends it unless that is in a parameter.
-  const head = rest.replace(/(\/[\w./-]*\?|;)[a-z][\w ]{2,}=.*$/is, '');
-  const at = head.lastIndexOf('@');
-  const isClear = !/[/?#\s]/.test(head.slice(0, at + 1));
+  const { login = '', place: servers, isAmbiguous } = splitUrl(rest);
+  const isClear = !/[/?#\s]/.test(login) && !isAmbiguous;
   const isUsual = usualPort(scheme) !== undefined;
-  return head
-    .slice(at + 1)
+  return servers
     .split(/[/?#;\s"'|)]/)[0]!
     .split(',')
     .flatMap((text, place) => endpointOf(text, isClear && (/:\d+$/.test(text) || (isUsual && place === 0))))

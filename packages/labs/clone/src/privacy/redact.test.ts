@@ -20,6 +20,8 @@ it.each([
   ['EMPTY='],
   ['DB_PASSWORD=postgres', 'DB_PASSWORD=hidden'],
   ['ACCOUNT=123456789', 'ACCOUNT=hidden'],
+  ['URL=postgres://postgres:5432?password=a@10.1.2.3', 'URL=postgres://postgres:5432/hidden'],
+  ['HTTP_PROXY=http://proxy:3128?password=a@sesame', 'HTTP_PROXY=hidden'],
   ['URL=postgres://joe:a@b/c@postgres:5432/shop?x=y', 'URL=postgres://hidden@postgres:5432/hidden'],
   ['HOOK=https://hooks.example/T0/B0', 'HOOK=hidden'],
   ['LOGIN=postgres:4711', 'LOGIN=hidden'],

@@ -3,6 +3,7 @@
 
 import { isIPv4 } from 'node:net';
 import { mayNameSecret } from '@netreel/scenario';
+import { splitUrl } from '@netreel/text';
 import { type Cluster, type Item, type Option, type Runnable, clusterOf, splitPair, valuesOf } from '../cluster.js';
 import { declarationsOf } from '../evidence/declarations.js';
 import {
@@ -21,7 +22,7 @@ import {
 const NUMBER = /^\d{1,5}(\.\d{1,3})?(ms|[smhd%]|[kmg]b?)?$/i;
 const SYSTEM_PATH = /^\/(dev\/null|dev\/shm\/unhealthy|bin\/(ba)?sh|tmp|data)$/;
 const PROGRAM = /^[\w./-]{1,100}$/;
-const URL_PARTS = /^((?:jdbc:)?[a-z][a-z\d+]{1,19}:\/\/)(.*@)?([^/?#]*)(.*)$/s;
+const URL_PARTS = /^((?:jdbc:)?[a-z][a-z\d+]{1,19}:\/\/)(.*)$/s;
 const PROXY = /^((?:https?|socks\w{0,2}):\/\/)?(?:.*@)?((?:[\w.-]+|\[[\da-f:]+\]):\d{1,5}|(?<=[/@])[\w.-]+)\/?$/s;
 const EXEMPTION = /^([\w.*-]+(:\d+)?|[\da-f:[\]]+)(\/\d+)?$/;
 const SHELL_PUNCTUATION = /[\s;&|<>()'"!]+/;
@@ -60,6 +61,10 @@ export const namesIn = ({ hosts, networks, containers, services }: Cluster): Rea
     ...[...hosts, ...networks].map(({ name }) => name),
     ...[...containers, ...services].flatMap((item) => [...namesOf(item), ...hostAliasesOf(item)]),
   ]);
+
+/** A proxy's scheme and address. An @ in a query may be that of a password. */
+const proxyOf = (text: string): string | undefined =>
+  splitUrl(text.replace(/^\w+:\/\//, '')).query === '' ? PROXY.exec(text)?.slice(1).join('') : undefined;
 
 class Redactor {
   /** Node labels that decide where tasks run. */
@@ -119,7 +124,7 @@ class Redactor {
   }
 
   private valueUnder(key: string, text: string): string {
-    if (/^(https?|all)_proxy$/i.test(key)) return PROXY.exec(text)?.slice(1).join('') ?? this.value(text);
+    if (/^(https?|all)_proxy$/i.test(key)) return proxyOf(text) ?? this.value(text);
     if (/^no_proxy$/i.test(key)) return text.replace(/[^,\s]+/g, (entry) => (EXEMPTION.test(entry) ? entry : HIDDEN));
     // A value under such a key is hidden even if it looks harmless: `PIN=1234`, `PASSWORD=postgres`.
     const isSecret = mayNameSecret(key) && !/(host|url|addr|port|dsn)$/i.test(key);
@@ -136,9 +141,12 @@ class Redactor {
       || this.areAddresses(text)
     )
       return text;
-    const [, scheme, credentials, addresses = '', path = ''] = URL_PARTS.exec(text) ?? [];
-    if (scheme === undefined || !this.areAddresses(addresses)) return HIDDEN;
-    return `${scheme}${credentials === undefined ? '' : `${HIDDEN}@`}${addresses}${
+    const [, scheme, rest = ''] = URL_PARTS.exec(text) ?? [];
+    const { login, place, query, isAmbiguous } = splitUrl(rest);
+    const addresses = place.replace(/[/?#].*/s, '');
+    const path = place.slice(addresses.length) + query;
+    if (scheme === undefined || isAmbiguous || !this.areAddresses(addresses)) return HIDDEN;
+    return `${scheme}${login === undefined ? '' : `${HIDDEN}@`}${addresses}${
       /^(\/(\d|healthz?|ping)?)?$/.test(path) ? path : `/${HIDDEN}`
     }`;
   }

@@ -5,6 +5,7 @@ it.each([
   ['<title>Error</title>No <style>p {}</style><b>folder</b>\n/app/wiki &amp; more', 'Error No folder /app/wiki & more'],
   ['{\n  "error": "no such table"\n}', '{"error":"no such table"}'],
   ['cannot reach postgres://app:sesame@db/shop', 'cannot reach postgres://app:***@db/shop'],
+  ['cannot reach postgres://db:5432?password=open@sesame', 'cannot reach postgres://db:5432?password=***'],
   ['DB_PASSWORD=sesame host=db', 'DB_PASSWORD=*** host=db'],
   ['{"secret": "open sesame"}', '{"secret":***}'],
   ['Authorization: Bearer sesame', 'Authorization: ***'],

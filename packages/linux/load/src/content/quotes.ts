@@ -1,5 +1,6 @@
 // The beginning of the last response to each request, for a report to quote.
 
+import { maskUrlPasswords } from '@netreel/text';
 import type { Fetched } from '../http/fetch.js';
 import { contentOf } from './traits.js';
 
@@ -17,11 +18,7 @@ const MASK = '***';
 const SECRET_NAME = /(?:pass(?:word|wd)?|pwd|secret|token|key|cookie|authorization)["']?\s?[=:]>?\s?/;
 const VALUE = /"[^"]*"|'[^']*'|(?:Basic |Bearer )?[^\s>]\S*/;
 /** Reports mask the secrets of a project. These patterns find those that a program has made or stored itself. */
-const SECRETS = [
-  /(?<=:\/\/[^\s/:@]*:)[^\s/]+(?=@)/g,
-  new RegExp(`(?<=${SECRET_NAME.source})(?:${VALUE.source})`, 'gi'),
-  /(?=[\w+$=-]*\d)[\w+$=-]{20,}/g,
-];
+const SECRETS = [new RegExp(`(?<=${SECRET_NAME.source})(?:${VALUE.source})`, 'gi'), /(?=[\w+$=-]*\d)[\w+$=-]{20,}/g];
 
 export class AnswerQuotes {
   private readonly latest = new Map<string, { readonly body: string; readonly failure: string | undefined }>();
@@ -46,6 +43,6 @@ export function quoteOf(body: string): string {
   const line = (json === undefined ? visible : JSON.stringify(json)).replace(/[\s\p{Cc}]+/gu, ' ').trim();
   // A secret that begins within the quote may end behind it.
   const head = line.slice(0, 10 * QUOTE_LENGTH_MAX);
-  const masked = SECRETS.reduce((text, secret) => text.replace(secret, MASK), head);
+  const masked = SECRETS.reduce((text, secret) => text.replace(secret, MASK), maskUrlPasswords(head, MASK));
   return masked.length > QUOTE_LENGTH_MAX ? `${masked.slice(0, QUOTE_LENGTH_MAX)}…` : masked;
 }
