@@ -2,7 +2,8 @@ export type { ApiRequest, ApiAnswer, OutputChunk } from './http.js';
 export { PatientCall } from './call.js';
 export { NOTHING_MORE } from './answer.js';
 export type { CallListener, EngineDoor, OpenedCall } from './door.js';
-export { FRAME_HEAD_BYTES, answerBody, documentOf, encodeFrame, isBare, statusOfFlaw } from './message/body.js';
+export { FRAME_HEAD_BYTES, answerBody, documentOf, encodeFrame, isBare, outputBytes,
+  statusOfFlaw } from './message/body.js';
 export { bodyLimit, isArchive, isHijack } from './message/transport.js';
 export type { BodyFlaw } from './message/body.js';
 export { readTarget } from './message/target.js';

@@ -3,7 +3,7 @@
 import { Buffer } from 'node:buffer';
 import type { ServerResponse } from 'node:http';
 import { type AnswerHead, type ApiAnswer, type CallListener, type OutputChunk, PING_HEADERS, answerBody,
-  isBare } from '@netreel/docker-api';
+  isBare, outputBytes } from '@netreel/docker-api';
 import { Outflow } from './outflow.js';
 
 export class HttpAnswer implements CallListener {
@@ -55,6 +55,6 @@ export function bytesOf(answer: ApiAnswer, method: string,
   if (body === undefined) {
     return { bytes: Buffer.alloc(0), headers: isBare(answer.status) ? {} : { 'Content-Length': 0 } };
   }
-  const bytes = 'base64' in body ? Buffer.from(body.base64, 'base64') : Buffer.from(body.text);
+  const bytes = 'base64' in body ? Buffer.from(body.base64, 'base64') : Buffer.from(outputBytes(body.text));
   return { bytes, headers: { 'Content-Type': body.type, 'Content-Length': bytes.length } };
 }

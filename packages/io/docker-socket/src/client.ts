@@ -2,12 +2,12 @@
 
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import type { Dialer } from './dial.js';
 import { FrameReader } from './frame.js';
 import { UPGRADE_HEADERS, onAnswer, openRequest } from './request.js';
+import { StreamDecoder } from './stream-decoder.js';
 
 const UPGRADED = 101;
 const HEADER_BYTES_MAX = 1024 * 1024;
@@ -57,7 +57,10 @@ export class DockerClient {
             body.destroy(error as Error);
           }
         });
-        body.on('error', reject).on('close', () => resolve(wholeAnswer(head, Buffer.concat(held))));
+        body.on('error', reject).on('close', () => {
+          heard?.end();
+          resolve(wholeAnswer(head, Buffer.concat(held)));
+        });
         begin();
       });
       sent.on('error', () => {
@@ -89,16 +92,21 @@ export class DockerClient {
 /** Pieces out of bytes. */
 class Hearing {
   private readonly frames = new FrameReader();
-  private readonly decoders = { stdout: new StringDecoder('utf8'), stderr: new StringDecoder('utf8') };
+  private readonly decoders = { stdout: this.decoderOf('stdout'), stderr: this.decoderOf('stderr') };
 
   constructor(private readonly streams: HeardStreams) {}
 
   take(bytes: Buffer): void {
     const pieces = this.streams.bare ? [{ stream: 'stdout' as const, bytes }] : this.frames.take(bytes);
-    for (const piece of pieces) {
-      const text = this.decoders[piece.stream].write(piece.bytes);
-      if (text !== '') this.streams.piece({ stream: piece.stream, text });
-    }
+    for (const piece of pieces) this.decoders[piece.stream].write(piece.bytes);
+  }
+
+  end(): void {
+    for (const decoder of Object.values(this.decoders)) decoder.flush();
+  }
+
+  private decoderOf(stream: OutputChunk['stream']): StreamDecoder {
+    return new StreamDecoder((text) => this.streams.piece({ stream, text }));
   }
 }
 

@@ -1,13 +1,10 @@
 // An answer that takes the connection over: attach and exec start. Bytes go both ways, and each way ends by itself.
 
 import type { Duplex } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
 import type { AnswerHead, ApiAnswer, CallListener, OpenedCall, OutputChunk } from '@netreel/docker-api';
 import { bytesOf } from './answer.js';
 import { Outflow } from './outflow.js';
-
-/** Input is taken in no larger pieces than that, so that no single record holds all of a file. */
-const INPUT_CHARS_MAX = 64 * 1024;
+import { StreamDecoder } from './stream-decoder.js';
 
 /**
  * Docker's SDK for Python reads the head through a buffer and then reads from the bare socket, so it loses output that
@@ -31,20 +28,17 @@ export class HijackedAnswer implements CallListener {
   /** What the client sends goes into its call. `early` came together with the request. */
   listenFor(call: OpenedCall, early: Buffer): void {
     const { connection } = this;
-    const decoder = new StringDecoder('utf8');
-    const give = (text: string): void => {
-      for (let at = 0; at < text.length; at += INPUT_CHARS_MAX) call.given(text.slice(at, at + INPUT_CHARS_MAX));
-    };
-    if (early.length > 0) give(decoder.write(early));
+    const decoder = new StreamDecoder((text) => { if (!this.over) call.given(text); });
+    decoder.write(early);
     // A client that sends, or closes its side as the docker command does, has read the head.
     connection.on('data', (bytes: Buffer) => {
       this.releaseOutput();
-      if (!this.over) give(decoder.write(bytes));
+      decoder.write(bytes);
     });
     connection.on('end', () => {
       this.releaseOutput();
       if (this.over) return;
-      give(decoder.end());
+      decoder.flush();
       call.inputEnded();
     });
     connection.on('close', () => {

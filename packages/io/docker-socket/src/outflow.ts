@@ -3,7 +3,7 @@
 
 import { Buffer } from 'node:buffer';
 import type { Writable } from 'node:stream';
-import { type OutputChunk, encodeFrame } from '@netreel/docker-api';
+import { type OutputChunk, encodeFrame, outputBytes } from '@netreel/docker-api';
 
 /** A client that does not read what it asked for is hung up on once this much waits for it. */
 const UNREAD_BYTES_MAX = 256 * 1024 * 1024;
@@ -23,7 +23,7 @@ export class Outflow {
   ) {}
 
   write(chunk: OutputChunk): void {
-    const piece = this.framed ? encodeFrame(chunk) : Buffer.from(chunk.text);
+    const piece = this.framed ? encodeFrame(chunk) : outputBytes(chunk.text);
     // Whatever is written in this turn goes out together.
     if (this.pieces.length === 0) process.nextTick(() => this.flush());
     this.pieces.push(piece);

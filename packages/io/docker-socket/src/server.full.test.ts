@@ -266,6 +266,21 @@ describe('a connection that is taken over', () => {
     expect(reads).toEqual([expect.stringMatching(/^HTTP\/1.1 101 .*\r\n\r\n$/s), 'ready\n']);
   });
 
+  it.each(['frames', 'bytes'] as const)('carries bytes that are no UTF-8 both ways, as %s', async (framing) => {
+    const text = '\udcff\0ä\udce2\udc82';
+    const bytes = Buffer.from('ff00c3a4e282', 'hex');
+    const script = new Script((_, listener) => {
+      listener.begun({ status: 200, framing, duplex: true, type: '' });
+      listener.piece({ stream: 'stdout', text });
+    });
+    const socket = connect({ path: await listen(script), allowHalfOpen: true });
+    socket.write(EXEC('{}'));
+    await once(socket, 'data');
+    const received = Buffer.concat(await socket.end(bytes).toArray());
+    expect(received.subarray(-bytes.length)).toEqual(bytes);
+    expect(script.log).toEqual([`given ${text}`, 'ended']);
+  });
+
   it('gives a terminal its bytes as they are', async () => {
     const text = await raw(await listen(new Script(streams('bytes'))), EXEC('{}', 'echo\n'), true);
     expect(text.slice(text.indexOf('\r\n\r\n') + 4)).toBe('echo\n');

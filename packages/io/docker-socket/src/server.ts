@@ -14,6 +14,7 @@ import { type Body, type StoreImages, readBody } from './body.js';
 import { HijackedAnswer } from './hijack.js';
 import { refuse, refuseBytes, refuseRequest, refuseVerb } from './no-http.js';
 import { siteOf } from './site.js';
+import { StreamDecoder } from './stream-decoder.js';
 
 /** Where a socket is: a path, or a port. Beyond loopback a port is for clients with a certificate only. */
 export type Place =
@@ -219,8 +220,8 @@ export class DockerSocket {
     response.useChunkedEncodingByDefault = false;
     const answer = new HttpAnswer(response, target.path);
     const call = this.door.call(requestOf(request, target, { body: null }), answer);
-    request.setEncoding('utf8');
-    request.on('data', (text: string) => call.given(text));
+    const decoder = new StreamDecoder((text) => { if (!response.destroyed) call.given(text); });
+    request.on('data', (bytes: Buffer) => decoder.write(bytes)).on('end', () => decoder.flush());
     const framed = ['transfer-encoding', 'content-length'].some((name) => request.headers[name] !== undefined);
     // Without a framed body the client may still send, or only listen: its input is open until it goes.
     request.on('end', () => { if (framed) call.inputEnded(); });

@@ -1,5 +1,6 @@
 // The bodies of requests and answers, as they stand in HTTP messages.
 
+import { bytesOf } from '@netreel/engine';
 import type { Json } from '@netreel/sim';
 import { bodyRule } from '../go/bodies.js';
 import { decodeJson } from '../go/syntax.js';
@@ -82,9 +83,12 @@ export const FRAME_HEAD_BYTES = 8;
 const LENGTH_AT = 4;
 const ENCODER = new TextEncoder();
 
+/** The bytes of a process's output. The encoder is faster, but would replace the bytes that are not UTF-8. */
+export const outputBytes = (text: string): Uint8Array => (/\p{Cs}/u.test(text) ? bytesOf(text) : ENCODER.encode(text));
+
 /** Docker's frames: one byte for the stream (standard input is 0), three zeros, four bytes of length, the text. */
 export function encodeFrame({ stream, text }: OutputChunk): Uint8Array {
-  const bytes = ENCODER.encode(text);
+  const bytes = outputBytes(text);
   const frame = new Uint8Array(FRAME_HEAD_BYTES + bytes.length);
   frame[0] = 1 + STREAMS.indexOf(stream);
   new DataView(frame.buffer).setUint32(LENGTH_AT, bytes.length);

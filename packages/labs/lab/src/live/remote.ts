@@ -4,7 +4,7 @@
 import { isatty } from 'node:tty';
 import { type Dialer, DockerClient, type SentCall } from '@netreel/docker-socket';
 import { type ApiStep, type CliContext, type Command, EVERYDAY, runAmong } from '@netreel/docker-cli';
-import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
+import { type ApiAnswer, type ApiRequest, outputBytes } from '@netreel/docker-api';
 import { SECOND, epochSeconds } from '@netreel/sim';
 import { DiskFiles } from './disk-files.js';
 import { TypedInput } from './typed-input.js';
@@ -39,7 +39,7 @@ class RemoteConversation {
     const context: CliContext = { ...await this.askEngine(), env: environment(),
       terminal: isatty(0), outputTerminal: isatty(1),
       files: new DiskFiles(),
-      write: ({ stream, text }) => { process[stream].write(text); } };
+      write: ({ stream, text }) => { process[stream].write(outputBytes(text)); } };
     const conversation = runAmong(await commandsFor(words), words, context);
     let given: ApiAnswer | undefined;
     for (;;) {
