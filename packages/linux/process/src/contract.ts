@@ -104,6 +104,8 @@ export interface Sys {
   queueInterpreter(): number;
 
   sleep(ns: number): Operation<void>;
+  /** Calls `action` after `ns`, whatever the program waits for then. Returns a function that cancels the call. */
+  after(ns: number, action: () => void): () => void;
   /** Sleeps and then returns exit status 0. It must be the last act of the program that was called with `argv`. */
   rest(argv: readonly string[], ns: number): Operation<number>;
   /**

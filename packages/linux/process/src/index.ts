@@ -105,7 +105,18 @@ export type { Resource, ResourceLimit } from './resource-limits.js';
 export { RESOURCES, limitOf } from './resource-limits.js';
 export { SIGNAL_NAMES, parseSignal, signalNumber, signalText } from './signals.js';
 export { Terminal } from './terminal.js';
-export { TextReader, bytesOf, missingBytes, percentDecoded, textOf } from './text-bytes.js';
+export {
+  TextReader,
+  byteCount,
+  byteSlice,
+  bytesOf,
+  missingBytes,
+  percentDecoded,
+  percentEncoded,
+  textOf,
+  withBytesAppended,
+} from './text-bytes.js';
+export { TextForwarder } from './text-forwarder.js';
 export { UnixListener } from './unix.js';
 export type { CpuLimits } from './computing/cores.js';
 export { type CpuMeter, type CpuSink, KERNEL_NS } from './computing/cpu-meter.js';

@@ -6,7 +6,7 @@ import type { FileStat, FileTree } from './contract.js';
 import { openByPath, statusByPath, watchByPath } from './file/by-path.js';
 import type { FileStatus, FileTimes, Inode } from './file/inode.js';
 import { absolutePath } from './files.js';
-import { bytesOf, textOf } from './text-bytes.js';
+import { byteCount, bytesOf, textOf } from './text-bytes.js';
 
 interface FileNode { readonly kind: 'file'; text: string; mode: number; modifiedAt: SimTime }
 interface LinkNode { readonly kind: 'link'; readonly target: string }
@@ -126,7 +126,7 @@ export class MemoryTree implements FileTree {
     const node = this.find(path);
     if (node === undefined) return undefined;
     const { kind, mode, modifiedAt } = node;
-    return { kind, mode, modifiedAt, sizeBytes: node.kind === 'file' ? utf8Bytes(node.text) : FOLDER_BYTES };
+    return { kind, mode, modifiedAt, sizeBytes: node.kind === 'file' ? byteCount(node.text) : FOLDER_BYTES };
   }
 
   makeFolder(path: string, mode = 0o755): string | undefined {
@@ -227,14 +227,4 @@ function folderNode(modifiedAt: SimTime): FolderNode {
 
 function namesOf(path: string): string[] {
   return path.split('/').filter((name) => name !== '');
-}
-
-function utf8Bytes(text: string): number {
-  let bytes = 0;
-  for (let at = 0; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    // Of a surrogate pair each half counts two.
-    bytes += code < 0x80 ? 1 : code < 0x800 || (code >= 0xd800 && code < 0xe000) ? 2 : 3;
-  }
-  return bytes;
 }

@@ -1,6 +1,7 @@
 // A pipe of text between two processes, or from a file or terminal to a process.
 
 import type { Outlet, TextSource } from './contract.js';
+import { distinctFromWait } from './text-stream.js';
 
 /** The capacity of a pipe, pipe(7). */
 const CAPACITY = 65_536;
@@ -85,9 +86,7 @@ export class Pipe implements TextSource, Outlet {
   takeSome(length?: (text: string) => number): string | 'wait' | undefined {
     const all = this.whole();
     if (all === '') return this.ended ? undefined : 'wait';
-    const wanted = all.slice(0, length?.(all));
-    // The text "wait" would be mistaken for the result 'wait', so it is returned in two parts.
-    const text = wanted === 'wait' ? wanted.slice(0, -1) : wanted;
+    const text = distinctFromWait(all.slice(0, length?.(all)));
     this.text = all.slice(text.length);
     this.capacity = CAPACITY;
     this.taken();
@@ -95,10 +94,10 @@ export class Pipe implements TextSource, Outlet {
   }
 
   /** A reader that wants everything at once lifts the pipe's capacity. */
-  takeAll(): string | 'wait' {
+  takeAll(): { readonly text: string } | 'wait' {
     this.unlimited = true;
     this.taken();
-    return this.ended ? this.whole() : 'wait';
+    return this.ended ? { text: this.whole() } : 'wait';
   }
 
   private whole(): string {

@@ -1,4 +1,4 @@
-// The sockets of a process: it opens them in its network namespace, and they are closed when it ends.
+// The sockets and timers of a process. It opens sockets in its network namespace, and they are closed when it ends.
 
 import type {
   Errno,
@@ -10,8 +10,10 @@ import type {
   UdpSocket,
   UnixListeners,
 } from '@netreel/kernel';
+import type { Ticket } from '@netreel/sim';
 import type { Ipv6 } from '@netreel/wire';
 import type { NetView, Sys } from './contract.js';
+import { CALL } from './process-port.js';
 import type { ProcessWorld } from './process-start.js';
 import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 
@@ -75,6 +77,17 @@ export abstract class ProcessSockets {
   }
   disown(socket: Closable): void {
     this.sockets?.delete(socket);
+  }
+
+  after(ns: number, action: () => void): () => void {
+    const { port } = this.world;
+    let ticket: Ticket | undefined = port.schedule(port.now() + ns, CALL, () => {
+      ticket = undefined;
+      action();
+    });
+    return () => {
+      if (ticket !== undefined) port.cancel(ticket);
+    };
   }
 
   /** Calls `end` if the present namespace is deleted while the process is in it. */

@@ -38,8 +38,8 @@ export function* allFrom(waiting: Waiting, from: TextSource, reader: { readonly 
   for (;;) {
     const taken = from.takeAll();
     if (taken !== 'wait') {
-      hold(reader, from, taken.length);
-      return taken;
+      hold(reader, from, taken.text.length);
+      return taken.text;
     }
     hold(reader, from);
     yield* waiting.forText(from, false);

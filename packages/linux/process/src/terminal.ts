@@ -2,6 +2,7 @@
 // termios(3), with the settings of a new pseudo-terminal.
 
 import type { Signal, TerminalView, TextSource } from './contract.js';
+import { distinctFromWait } from './text-stream.js';
 
 const ERASE = '\x7f';
 const KILL_LINE = '\x15';
@@ -152,15 +153,15 @@ export class Terminal implements TextSource, TerminalView {
   takeSome(length?: (text: string) => number): string | 'wait' | undefined {
     const piece = this.typed.shift();
     if (typeof piece !== 'string') return piece === END ? undefined : 'wait';
-    const text = piece.slice(0, length?.(piece));
+    const text = distinctFromWait(piece.slice(0, length?.(piece)));
     if (text.length < piece.length) this.typed.unshift(piece.slice(text.length));
     return text;
   }
 
-  takeAll(): string | 'wait' {
+  takeAll(): { readonly text: string } | 'wait' {
     const end = this.typed.indexOf(END);
     if (end < 0) return 'wait';
-    return this.typed.splice(0, end + 1).slice(0, -1).join('');
+    return { text: this.typed.splice(0, end + 1).slice(0, -1).join('') };
   }
 
   /** Does nothing, because another process may go on reading. */

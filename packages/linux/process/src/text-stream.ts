@@ -19,10 +19,13 @@ export interface TextSource {
   /** Returns a whole line without its newline, 'wait' if more may come, or undefined at the end. */
   takeLine(): { readonly line: string } | 'wait' | undefined;
   /** Returns all text once the writer has ended, and 'wait' before that. */
-  takeAll(): string | 'wait';
+  takeAll(): { readonly text: string } | 'wait';
   /** Returns the available text. With `length` it returns only that much, and keeps the rest. */
   takeSome(length?: (text: string) => number): string | 'wait' | undefined;
   onReadable: (() => void) | undefined;
   /** Closes the reading end. */
   abandon(): void;
 }
+
+/** The text "wait" would be mistaken for the result 'wait' of `takeSome`, so a source returns it in two parts. */
+export const distinctFromWait = (text: string): string => (text === 'wait' ? text.slice(0, -1) : text);

@@ -1,6 +1,6 @@
 // The files that a write has uploaded, and the addresses at which a page may offer them again.
 
-import { TextReader, bytesOf } from '@netreel/process';
+import { bytesOf, textOf } from '@netreel/process';
 import type { HttpAddress } from '@netreel/programs';
 import type { Fetched } from '../http/fetch.js';
 import { contentOfUpload } from '../http/fill.js';
@@ -13,7 +13,7 @@ import { type Content, DEPTH_MAX, patternOf } from './traits.js';
 export function uploadsOf(requests: readonly RequestTemplate[], values: ReadonlyMap<string, string>): string[] {
   return requests
     .flatMap(({ multipart = [], upload }) => upload ?? multipart.filter(({ name }) => name !== undefined))
-    .map((file) => new TextReader().read(bytesOf(contentOfUpload(file, values))))
+    .map((file) => textOf(bytesOf(contentOfUpload(file, values))))
     .filter((content) => content !== '');
 }
 

@@ -1,10 +1,13 @@
 // Where a write may be read again: the pages that its answers and lists lead to.
 
+import { percentEncoded } from '@netreel/process';
 import { type HttpAddress, originOf, resolveAddress } from '@netreel/programs';
 import type { Fetched } from '../http/fetch.js';
 import { countText } from './markers.js';
 import { type Content, DEPTH_MAX } from './traits.js';
 
+/** What encodeURIComponent encodes. That function throws for a byte that is not UTF-8. */
+const NOT_IN_COMPONENT = /[^\w.~!*'()-]+/g;
 const ID_KEY = /^(_?id|uuid|key|slug)$/i;
 const OTHER_ID_KEY = /(_id|[a-z]I[dD])$/;
 const URL_KEY = /(url|uri|href|self|link|location)$/i;
@@ -59,7 +62,7 @@ export function nextPageOf({ address, head }: Fetched, { json, links }: Content)
 }
 
 export const below = ({ path }: HttpAddress, name: string): string =>
-  path.split('?')[0]!.replace(/(\/|\.json)?$/, (end) => `/${encodeURIComponent(name)}${end}`);
+  path.split('?')[0]!.replace(/(\/|\.json)?$/, (end) => `/${percentEncoded(name, NOT_IN_COMPONENT)}${end}`);
 
 /** A session's credentials go to no other site. */
 export function within(base: HttpAddress, references: readonly string[]): HttpAddress[] {

@@ -1,6 +1,6 @@
 // The text of an answer's body, without its content coding. RFC 9110 section 8.4.
 
-import { TextReader } from '@netreel/process';
+import { TextReader, textOf } from '@netreel/process';
 import { Inflate } from 'pako';
 
 const INFLATED = /^(?:(?:x-)?gzip|deflate)$/i;
@@ -32,6 +32,12 @@ export class BodyDecoder {
 
   /** Returns why the text is not the body's. */
   end(): string | undefined {
+    const problem = this.endCoding();
+    this.text += this.reader.end();
+    return problem;
+  }
+
+  private endCoding(): string | undefined {
     if (!this.hasBytes || !CODING.test(this.coding)) return undefined;
     if (this.inflate === undefined) return `Unsupported Content-Encoding: ${this.coding}`;
     return this.isFull || this.inflate.push(new Uint8Array(), true) ? undefined : `Damaged ${this.coding} data`;
@@ -47,4 +53,4 @@ export class BodyDecoder {
 }
 
 /** The text that a body with these bytes would have, also if they are no UTF-8. */
-export const decodedText = (bytes: Uint8Array): string => new TextReader().read(bytes);
+export const decodedText = (bytes: Uint8Array): string => textOf(bytes);

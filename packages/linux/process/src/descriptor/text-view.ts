@@ -44,7 +44,7 @@ export class TextReading implements TextSource {
   takeLine(): { readonly line: string } | 'wait' | undefined {
     return this.take(() => this.text.takeLine());
   }
-  takeAll(): string | 'wait' {
+  takeAll(): { readonly text: string } | 'wait' {
     return this.take(() => this.text.takeAll());
   }
 

@@ -1,6 +1,6 @@
 // bash opens a connection for a redirection to /dev/tcp/HOST/PORT.
 
-import { Pipe, type Sys, TextReader, bytesOf } from '@netreel/process';
+import { Pipe, type Sys, TextForwarder, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { resolve } from '../dns/resolver.js';
 import { Connection } from '../program/stream/connections.js';
@@ -28,14 +28,17 @@ export function* openTcp(sys: Sys, path: string): Operation<OpenFile | string> {
     return `${path}: ${errorText(connected === 'timeout' ? 'ETIMEDOUT' : connected)}`;
   }
   const source = new Pipe();
-  const reader = new TextReader();
+  const received = new TextForwarder((text) => source.write(text));
   const pump = (): void => {
     const isBroken = !connection.flush();
     if (connection.isClosing) return isBroken || connection.pendingBytes === 0 ? release() : undefined;
     while (!source.full && socket.readable()) {
       const piece = socket.receive();
-      if (piece === undefined || piece.length === 0) return source.end();
-      source.write(reader.read(piece));
+      if (piece === undefined || piece.length === 0) {
+        received.close();
+        return source.end();
+      }
+      received.write(sys, piece);
     }
     source.onRoom = source.full ? pump : undefined;
   };

@@ -1,6 +1,6 @@
 // nginx with a configuration: its listeners, the requests on each connection, and reloads.
 
-import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Sys, bytesOf, textOf } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import {
@@ -129,7 +129,7 @@ export class ConfiguredServer implements ConnectionService {
         [buffer, skipBytes] = [buffer.subarray(skipBytes), Math.max(0, skipBytes - buffer.length)];
         const end = headLength(buffer);
         if (end === 0 && buffer.length <= HEAD_MAX) return;
-        const request = readHead(new TextReader().read(buffer.subarray(0, end)).trim());
+        const request = readHead(textOf(buffer.subarray(0, end)).trim());
         if (request === undefined) return this.reply(client, undefined, this.site.failure(400));
         buffer = buffer.subarray(end);
         skipBytes = Math.max(0, Number(request.field('content-length')) || 0);

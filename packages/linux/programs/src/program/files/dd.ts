@@ -1,6 +1,7 @@
 // dd: blocks from one file to another. Busybox 1.35, as Debian builds it: without the line about speed.
 
-import { FileSystem, Pipe, type Sys, type TextSource, absolutePath, errnoText } from '@netreel/process';
+import { FileSystem, Pipe, type Sys, type TextSource, absolutePath, byteCount, byteSlice,
+  errnoText } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { usage } from '../../usage.js';
 import { readFile } from '../text/input.js';
@@ -71,13 +72,18 @@ function* copy(sys: Sys, { to, sizes, words }: Wanted, { source }: Opened): Oper
   const kept: string[] = [];
   let passed = 0;
   let copied = 0;
+  // A device gives the same piece again and again.
+  let last = { text: '', sizeBytes: 0 };
   while (copied < wantedBytes) {
     const text = yield* sys.readSome(source);
     if (text === undefined) break;
-    const from = Math.min(text.length, Math.max(0, skip - passed));
-    passed += text.length;
-    const piece = text.slice(from, from + Math.min(text.length, wantedBytes - copied));
-    copied += piece.length;
+    if (text !== last.text) last = { text, sizeBytes: byteCount(text) };
+    const from = Math.min(last.sizeBytes, Math.max(0, skip - passed));
+    const pieceBytes = Math.min(last.sizeBytes - from, wantedBytes - copied);
+    const piece = pieceBytes === last.sizeBytes ? text
+      : pieceBytes === 0 ? '' : byteSlice(text, from, from + pieceBytes);
+    passed += last.sizeBytes;
+    copied += pieceBytes;
     if (path === undefined) sys.stdout(piece);
     // Whatever goes to a device is gone.
     else if (!path.startsWith('/dev/')) {
@@ -105,8 +111,9 @@ function write(sys: Sys, path: string, text: string, copied: number, sizes: Read
   if (path.startsWith('/dev/')) return sys.files.write(path, copied > 0 ? ' ' : '');
   const seek = (sizes.get('seek') ?? 0) * (sizes.get('bs') ?? sizes.get('obs') ?? BLOCK_BYTES);
   const before = sys.files.read(path) ?? '';
-  if (seek + text.length > FILE_BYTES_MOST) return 'File too large';
+  if (seek + copied > FILE_BYTES_MOST) return 'File too large';
   if (words.has('append')) return sys.files.write(path, before + text);
-  const rest = words.has('notrunc') ? before.slice(seek + text.length) : '';
-  return sys.files.write(path, `${before.slice(0, seek).padEnd(seek, '\0')}${text}${rest}`);
+  const rest = words.has('notrunc') ? byteSlice(before, seek + copied) : '';
+  const gap = '\0'.repeat(Math.max(0, seek - byteCount(before)));
+  return sys.files.write(path, `${byteSlice(before, 0, seek)}${gap}${text}${rest}`);
 }

@@ -1,6 +1,6 @@
 // head and tail: the first and last lines or bytes; tail -f waits for more. Busybox 1.35.
 
-import { type Sys, type TextSource, absolutePath, bytesOf, textOf } from '@netreel/process';
+import { type Sys, type TextSource, absolutePath, byteCount, byteSlice } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { isStandardInput, readFile, readFiles, readInput } from '../text/input.js';
@@ -47,16 +47,16 @@ export function* head(sys: Sys, argv: readonly string[]): Operation<number> {
 
 function firstOf(text: string, { count, fromOtherEnd, bytes }: Amount): string {
   if (bytes) {
-    const kept = fromOtherEnd ? Math.max(0, byteLength(text) - count) : count;
-    return bytesFrom(text, 0, kept);
+    const kept = fromOtherEnd ? Math.max(0, byteCount(text) - count) : count;
+    return byteSlice(text, 0, kept);
   }
   return text.slice(0, fromOtherEnd ? lineFromEnd(text, count) : lineFromStart(text, count));
 }
 
 function lastOf(text: string, { count, fromOtherEnd, bytes }: Amount): string {
   if (bytes) {
-    const length = byteLength(text);
-    return bytesFrom(text, fromOtherEnd ? Math.max(0, count - 1) : Math.max(0, length - count), length);
+    const length = byteCount(text);
+    return byteSlice(text, fromOtherEnd ? Math.max(0, count - 1) : Math.max(0, length - count), length);
   }
   return text.slice(fromOtherEnd ? lineFromStart(text, count - 1) : lineFromEnd(text, count));
 }
@@ -78,19 +78,6 @@ function lineFromEnd(text: string, count: number): number {
   return at;
 }
 
-/** Of plain ASCII a character is a byte. */
-function isPlain(text: string): boolean {
-  return !/[^\0-\x7f]/.test(text);
-}
-
-function byteLength(text: string): number {
-  return isPlain(text) ? text.length : bytesOf(text).length;
-}
-
-function bytesFrom(text: string, from: number, to: number): string {
-  return isPlain(text) ? text.slice(from, to) : textOf(bytesOf(text).subarray(from, to));
-}
-
 /** No more is read than is wanted: whoever writes on is told so. */
 function* firstOfInput(sys: Sys, { count, bytes }: Amount, from?: TextSource): Operation<void> {
   // A device says the same piece again and again.
@@ -99,8 +86,8 @@ function* firstOfInput(sys: Sys, { count, bytes }: Amount, from?: TextSource): O
     const text = yield* sys.readSome(from);
     if (text === undefined) return;
     if (bytes) {
-      if (text !== last.text) last = { text, length: byteLength(text) };
-      sys.stdout(last.length > left ? bytesFrom(text, 0, left) : text);
+      if (text !== last.text) last = { text, length: byteCount(text) };
+      sys.stdout(last.length > left ? byteSlice(text, 0, left) : text);
       left -= last.length;
     } else {
       const lines = text.slice(0, lineFromStart(text, left));
@@ -137,7 +124,7 @@ export function* tail(sys: Sys, argv: readonly string[]): Operation<number> {
   const followed = [...files, ...awaited.map((name) => ({ name, text: '' }))]
     .filter(({ name }) => name !== '' && !isStandardInput(name));
   if ((parsed.flags.has('f') || parsed.flags.has('F')) && followed.length > 0) {
-    yield* follow(sys, followed.map(({ name, text }) => ({ name, shown: text.length })), titles,
+    yield* follow(sys, followed.map(({ name, text }) => ({ name, shown: byteCount(text) })), titles,
       seconds(parsed.values.get('s') ?? '1'));
   }
   return exitCode;
@@ -153,8 +140,9 @@ function* follow(sys: Sys, files: { readonly name: string; shown: number }[], ti
       const text = readFile(sys, file.name);
       if (typeof text !== 'string') continue;
       // Shorter than before: begun anew.
-      const more = text.slice(text.length < file.shown ? 0 : file.shown);
-      file.shown = text.length;
+      const sizeBytes = byteCount(text);
+      const more = sizeBytes === file.shown ? '' : byteSlice(text, sizeBytes < file.shown ? 0 : file.shown);
+      file.shown = sizeBytes;
       if (more === '') continue;
       if (titles && file !== last) sys.stdout(`\n==> ${file.name} <==\n`);
       last = file;

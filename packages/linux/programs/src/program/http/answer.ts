@@ -1,7 +1,7 @@
 // Reading an HTTP answer, or a request that a proxy passes on, piece by piece. RFC 9112 sections 4 to 7.
 
 import type { Errno, StreamSocket } from '@netreel/kernel';
-import { type Sys, TextReader } from '@netreel/process';
+import { type Sys, textOf } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
 import { receiveSome } from '../stream/stream.js';
 import { type HttpRequest, readHead } from './server.js';
@@ -162,7 +162,7 @@ export class AnswerReader {
       const cut = bytes.indexOf(10);
       if (cut >= 0) {
         this.buffer = bytes.subarray(cut + 1);
-        return { text: new TextReader().read(bytes.subarray(0, cut)).replace(/\r$/, '') };
+        return { text: textOf(bytes.subarray(0, cut)).replace(/\r$/, '') };
       }
       if (bytes.length > HEAD_BYTES_MAX) return 'malformed';
       const failure = yield* this.fill();

@@ -1,6 +1,6 @@
 // Serving pages: requests off a connection, answers onto it. RFC 9112; each server says the rest in its own words.
 
-import { type Sys, bytesOf } from '@netreel/process';
+import { type Sys, byteCount, byteSlice, percentDecoded } from '@netreel/process';
 
 export interface HttpRequest {
   readonly line: string;
@@ -79,12 +79,9 @@ function readRequest(head: string, after: string): { readonly request: HttpReque
   const request = readHead(head);
   if (request === undefined) return undefined;
   const length = Number(request.field('content-length') ?? 0);
-  // Bodies are texts here; their length counts bytes.
-  const bytes = length > 0 ? bytesOf(after).length : 0;
-  if (length > bytes) return 'more';
-  const taken = length === bytes ? after : after.slice(0, length);
-  return length > 0 ? { request: { ...request, body: taken }, rest: after.slice(taken.length) }
-    : { request, rest: after };
+  if (!(length > 0)) return { request, rest: after };
+  if (length > byteCount(after)) return 'more';
+  return { request: { ...request, body: byteSlice(after, 0, length) }, rest: byteSlice(after, length) };
 }
 
 export function written({ fields, body, status }: HttpReply, request: HttpRequest | undefined,
@@ -110,8 +107,7 @@ export function contentType(path: string, otherwise: string): string {
 
 /** A path of a request without its question and without what leads out of the tree; undefined when it does. */
 export function pathOfTarget(target: string): string | undefined {
-  const plain = target.split(/[?#]/)[0]!.replace(/%([0-9a-fA-F]{2})/g, (_all, digits: string) =>
-    String.fromCharCode(Number.parseInt(digits, 16)));
+  const plain = percentDecoded(target.split(/[?#]/)[0]!);
   const parts: string[] = [];
   for (const part of plain.split('/').slice(1)) {
     if (part === '..') {

@@ -1,6 +1,6 @@
 // wget of busybox 1.35: files over HTTP.
 
-import { type Sys, TextReader, absolutePath, bytesOf } from '@netreel/process';
+import { type Sys, TextForwarder, absolutePath, bytesOf } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import { resolve } from '../../dns/resolver.js';
@@ -138,16 +138,19 @@ class Download {
     if (refused !== undefined) return complain(sys, `can't open '${name}': ${refused}`);
     if (!this.quiet) sys.stderr(piped ? 'writing to stdout\n' : `saving to '${name}'\n`);
     const begun = sys.now();
-    const text = new TextReader();
     let kept = '';
+    const body = new TextForwarder((text) => {
+      if (piped) sys.stdout(text);
+      else kept += text;
+    });
     for (;;) {
       const piece = yield* reader.piece();
       if (piece === 'timeout') return complain(sys, 'download timed out');
       if (typeof piece === 'string') return complain(sys, 'connection closed prematurely');
       if (piece.length === 0) break;
-      if (piped) sys.stdout(text.read(piece));
-      else kept += text.read(piece);
+      body.write(sys, piece);
     }
+    body.close();
     if (!piped) sys.files.write(path, kept);
     if (this.quiet) return 0;
     sys.stderr(this.progress(piped ? '-' : fileName(name), reader.bodyBytes, sys.now() - begun));

@@ -1,7 +1,7 @@
 // The control connection: states of one byte each, and lengths with JSON behind them.
 
 import type { TcpSocket } from '@netreel/kernel';
-import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Sys, bytesOf, textOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { read32, write32 } from '@netreel/wire';
 import { sendAll } from '../stream/stream.js';
@@ -60,7 +60,7 @@ export class Control {
     const length = head === undefined ? 0 : read32(head, 0);
     const text = length > TEXT_MOST_BYTES ? undefined : yield* this.read(length);
     try {
-      return text === undefined ? undefined : JSON.parse(new TextReader().read(text)) as unknown;
+      return text === undefined ? undefined : JSON.parse(textOf(text)) as unknown;
     } catch {
       return undefined;
     }

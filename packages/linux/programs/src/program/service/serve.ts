@@ -1,7 +1,7 @@
 // Waiting for connections and answering on them, for servers whose answers are quick to give.
 
 import type { TcpSocket } from '@netreel/kernel';
-import { type Signal, type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Signal, type Sys, bytesOf, withBytesAppended } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED } from '@netreel/wire';
 import { errorText } from '../../usage.js';
@@ -29,7 +29,6 @@ export interface Service {
 
 class Conversation {
   text = '';
-  readonly reader = new TextReader();
   /** What did not fit into the send buffer yet. */
   pending: Uint8Array[] = [];
   ending = false;
@@ -89,12 +88,12 @@ function goOn(conversation: Conversation, service: Service): boolean {
 }
 
 function converse(conversation: Conversation, service: Service): boolean {
-  const { socket, reader } = conversation;
+  const { socket } = conversation;
   const piece = socket.receive();
   if (piece === undefined) return socket.takeError() !== undefined;
   const ended = piece.length === 0;
   if (ended && (service.missingEnd === undefined || conversation.text === '')) return true;
-  const text = conversation.text + (ended ? service.missingEnd! : reader.read(piece));
+  const text = ended ? conversation.text + service.missingEnd! : withBytesAppended(conversation.text, piece);
   const { reply, rest, close } = service.answer(text, socket, piece);
   conversation.text = rest;
   push(conversation, reply);

@@ -1,7 +1,7 @@
 // What socat copies between: the standard streams, files, programs, connections and datagrams, behind one interface.
 
 import type { Errno, StreamSocket } from '@netreel/kernel';
-import { type Child, Pipe, type Sys, TextReader, type TextSource, bytesOf } from '@netreel/process';
+import { type Child, Pipe, type Sys, TextForwarder, type TextSource, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { atOnce } from '../../at-once.js';
 import { errorText } from '../../usage.js';
@@ -40,11 +40,11 @@ function* readText(sys: Sys, source: TextSource): Operation<Uint8Array> {
 
 /** socat's own standard input and output. */
 export function stdioEnd(): End {
-  const reader = new TextReader();
+  const output = new TextForwarder((text, writer) => writer.stdout(text));
   return {
     read: (sys) => readText(sys, sys.stdin),
     *write(sys, bytes) {
-      sys.stdout(reader.read(bytes));
+      output.write(sys, bytes);
       // It ends when the reader of a full pipe has made room.
       yield* sys.sleep(0);
       return undefined;
@@ -54,7 +54,7 @@ export function stdioEnd(): End {
 
 /** Reads `output` and writes `input`, which are one pipe for an echo. */
 export function pipeEnd(input: Pipe, output: Pipe, child?: Child, kill?: () => void): End {
-  const reader = new TextReader();
+  const written = new TextForwarder((text) => input.write(text));
   const room = {
     get onReadable() {
       return input.onRoom;
@@ -66,13 +66,16 @@ export function pipeEnd(input: Pipe, output: Pipe, child?: Child, kill?: () => v
   };
   return {
     read: (sys) => readText(sys, output),
-    finish: () => input.end(),
+    finish: () => {
+      written.close();
+      input.end();
+    },
     close: () => {
       if (child?.exitCode === undefined) kill?.();
     },
     *write(sys, bytes) {
       while (input.full) yield* sys.waitReadable([room], NEVER);
-      input.write(reader.read(bytes));
+      written.write(sys, bytes);
       return undefined;
     },
   };

@@ -1,7 +1,7 @@
 // The server of a stand-in: answers HTTP requests with 200, and echoes all other bytes and datagrams.
 
 import type { ListeningSocket, UdpSocket } from '@netreel/kernel';
-import { type Signal, type StandInContext, type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Signal, type StandInContext, type Sys, bytesOf, withBytesAppended } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, inSubnet, isLoopbackIpv4, parseAddress } from '@netreel/wire';
 import { errorText } from '../../usage.js';
@@ -79,7 +79,6 @@ function ownAddress({ container, net }: Sys, wanted: Address): Address {
 
 /** The first bytes decide between HTTP and echo. */
 function talk(connection: Connection, body: string): Talk {
-  const reader = new TextReader();
   let isHttp: boolean | undefined;
   let text = '';
   const reply = (status: number, close: boolean): HttpReply => ({
@@ -100,7 +99,7 @@ function talk(connection: Connection, body: string): Talk {
       if (text.length + connection.pendingBytes > BUFFER_BYTES_MAX) return connection.hangUp();
       if (!isHttp) return connection.send(bytes.slice());
       const served = serveRequests(
-        text + reader.read(bytes),
+        withBytesAppended(text, bytes),
         (request) => reply(200, !wantsToStay(request)),
         () => reply(400, true),
         (status) => `HTTP/1.1 ${status} ${REASONS[status]}`,

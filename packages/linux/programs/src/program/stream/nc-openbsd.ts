@@ -1,18 +1,22 @@
 // nc of netcat-openbsd 1.219, as Debian 12 has it: -l -k -u -z -v -w -N -q -n -p -s.
 
 import type { TcpSocket, UdpSocket } from '@netreel/kernel';
-import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Sys, TextForwarder, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { type ParsedOptions, errorText, parseOptions, reportIgnored } from '../../usage.js';
 import { connectTo } from './stream.js';
 import { feed, showAll } from './talk.js';
+import { writableOf } from './writable.js';
 
 const USAGE = 'usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]\n'
   + '\t  [-m minttl] [-O length] [-P proxy_username] [-p source_port]\n'
   + '\t  [-q seconds] [-s sourceaddr] [-T keyword] [-V rtable] [-W recvlimit]\n'
   + '\t  [-w timeout] [-X proxy_protocol] [-x proxy_address[:port]]\n\t  [destination] [port]\n';
+
+/** nc's buffer, and so the largest datagram that it sends. */
+const BUFFER_BYTES = 16_384;
 
 /** Ports that people know by name. */
 const SERVICES: Readonly<Record<number, string>> = { 21: 'ftp', 22: 'ssh', 23: 'telnet', 25: 'smtp', 53: 'domain',
@@ -174,7 +178,11 @@ class Netcat {
   private send(socket: UdpSocket, address: Address, port: number): void {
     this.sys.fork(function* feeder(child: Sys): Operation<number> {
       for (let text = yield* child.readSome(); text !== undefined; text = yield* child.readSome()) {
-        socket.sendTo(address, port, bytesOf(text));
+        const bytes = bytesOf(text);
+        for (let at = 0; at < bytes.length; at += BUFFER_BYTES) {
+          while (!socket.writable()) yield* child.waitReadable([writableOf(socket)], NEVER);
+          socket.sendTo(address, port, bytes.subarray(at, at + BUFFER_BYTES));
+        }
       }
       return 0;
     }, ['nc']);
@@ -193,7 +201,7 @@ class Netcat {
   }
 
   private *show(socket: UdpSocket, from: (source: Address, port: number) => void): Operation<number> {
-    const reader = new TextReader();
+    const output = new TextForwarder((text) => this.sys.stdout(text));
     for (;;) {
       const until = this.until();
       const ready = yield* this.sys.waitReadable([socket], until);
@@ -201,7 +209,7 @@ class Netcat {
       if (error !== undefined) return 1;
       for (let datagram = socket.receive(); datagram !== undefined; datagram = socket.receive()) {
         from(datagram.source, datagram.sourcePort);
-        this.sys.stdout(reader.read(datagram.payload));
+        output.write(this.sys, datagram.payload);
       }
       if (!ready && this.sys.now() >= until) return 0;
     }

@@ -1,7 +1,7 @@
 // Standard input to a connection, the connection to standard output; or a program at one end of it.
 
 import type { Errno, TcpSocket } from '@netreel/kernel';
-import { Pipe, type Sys, TextReader, bytesOf } from '@netreel/process';
+import { Pipe, type Sys, TextForwarder, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { receiveSome, sendAll } from './stream.js';
 
@@ -36,14 +36,16 @@ export function feed(sys: Sys, socket: TcpSocket, name: string, tellsEnd: boolea
 
 /** Shows what comes until there is no more. */
 export function* showAll(sys: Sys, socket: TcpSocket, until: () => SimTime = () => NEVER): Operation<Ending> {
-  const reader = new TextReader();
+  const output = new TextForwarder((text) => sys.stdout(text));
   // As nc looks at its input first: what waits there is sent even to somebody who has said all already.
   yield* sys.sleep(0);
   for (;;) {
     const piece = yield* receiveSome(sys, socket, until());
-    if (typeof piece === 'string') return piece;
-    if (piece.length === 0) return 'closed';
-    sys.stdout(reader.read(piece));
+    if (typeof piece === 'string' || piece.length === 0) {
+      output.close();
+      return typeof piece === 'string' ? piece : 'closed';
+    }
+    output.write(sys, piece);
   }
 }
 
@@ -65,7 +67,7 @@ export function* serveProgram(sys: Sys, socket: TcpSocket, words: readonly strin
   if (child === undefined) return 127;
   const news = { get onReadable() { return wake; }, set onReadable(call) { wake = call; },
     readable: () => output.length > 0 || over };
-  const reader = new TextReader();
+  const received = new TextForwarder((text) => input.write(text));
   let reading = true;
   for (;;) {
     yield* sys.waitReadable(reading ? [socket, news] : [news], NEVER);
@@ -74,9 +76,10 @@ export function* serveProgram(sys: Sys, socket: TcpSocket, words: readonly strin
     if (over && output.length === 0) return yield* child.wait();
     if (!reading || !socket.readable()) continue;
     const piece = socket.receive();
-    if (piece !== undefined && piece.length > 0) input.write(reader.read(piece));
+    if (piece !== undefined && piece.length > 0) received.write(sys, piece);
     else if (piece?.length === 0 || socket.takeError() !== undefined) {
       reading = false;
+      received.close();
       input.end();
     }
   }

@@ -1,7 +1,7 @@
 // telnet of busybox 1.35: a connection to type at. Options that the other side offers are refused (RFC 854).
 
 import type { TcpSocket } from '@netreel/kernel';
-import { type Sys, TextReader } from '@netreel/process';
+import { type Sys, TextForwarder } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { resolve } from '../../dns/resolver.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
@@ -44,17 +44,18 @@ function* converse(sys: Sys, socket: TcpSocket): Operation<number> {
     over = true;
     wake?.();
   });
-  const reader = new TextReader();
+  const output = new TextForwarder((text) => sys.stdout(text));
   const filter = new OptionFilter(socket);
   for (;;) {
     yield* sys.waitReadable([socket, typed], Number.MAX_SAFE_INTEGER);
     if (socket.readable()) {
       const piece = yield* receiveSome(sys, socket);
       if (typeof piece === 'string' || piece.length === 0) {
+        output.close();
         sys.stdout('Connection closed by foreign host\r\n');
         return 1;
       }
-      sys.stdout(reader.read(filter.plain(piece)));
+      output.write(sys, filter.plain(piece));
     } else if (over) {
       return 0;
     }

@@ -1,6 +1,6 @@
 // A web server that answers any request with the address that it came from.
 
-import type { Program } from '@netreel/process';
+import { type Program, byteCount, byteSlice } from '@netreel/process';
 import { formatAddress, parseAddress } from '@netreel/wire';
 import { type Answer, serve } from '../service/serve.js';
 
@@ -21,9 +21,9 @@ function answers(text: string, body: string): Answer {
     if (cut === null) return { reply, rest, close: false };
     const head = rest.slice(0, cut.index);
     const length = Number(/^content-length: *(\d+)/im.exec(head)?.[1] ?? 0);
-    const next = cut.index + cut[0].length + length;
-    if (rest.length < next) return { reply, rest, close: false };
-    rest = rest.slice(next);
+    const after = rest.slice(cut.index + cut[0].length);
+    if (byteCount(after) < length) return { reply, rest, close: false };
+    rest = byteSlice(after, length);
     const close = /^connection: *close/im.test(head) || !/ HTTP\/1\.1\r?$/m.test(head);
     reply += `HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\nConnection: ${close ? 'close' : 'keep-alive'}` +
       `\r\n\r\n${head.startsWith('HEAD ') ? '' : body}`;

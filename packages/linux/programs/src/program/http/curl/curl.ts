@@ -1,6 +1,6 @@
 // curl: transfers over HTTP. Words and exit statuses of curl 7.88.
 
-import { type Sys, absolutePath } from '@netreel/process';
+import { type Sys, absolutePath, percentEncoded } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { makeFolders } from '../../files/tree.js';
 import { readInput, writeFile } from '../../text/input.js';
@@ -123,7 +123,6 @@ function* contentOf(sys: Sys, name: string): Operation<string> {
 function encoded(text: string): string {
   const cut = text.indexOf('=');
   const value = cut < 0 ? text : text.slice(cut + 1);
-  const safe = [...value].map((char) => (/[A-Za-z0-9._~-]/.test(char) ? char
-    : `%${char.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`)).join('');
+  const safe = percentEncoded(value);
   return cut <= 0 ? safe : `${text.slice(0, cut + 1)}${safe}`;
 }

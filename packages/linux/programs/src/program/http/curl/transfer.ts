@@ -1,7 +1,7 @@
 // One transfer of curl: resolve, connect, ask, follow, read. Words and exit statuses of curl 7.88.
 
 import type { StreamSocket } from '@netreel/kernel';
-import { type Sys, TextReader, absolutePath, bytesOf } from '@netreel/process';
+import { type Sys, TextForwarder, absolutePath, bytesOf } from '@netreel/process';
 import { MILLISECOND, NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, formatAddress, parseAddress as parseIp } from '@netreel/wire';
 import { resolve } from '../../../dns/resolver.js';
@@ -129,14 +129,15 @@ export class Transfer {
     }
     const ignored = moved && flags.has('L');
     if (ignored && flags.has('v')) this.say('Ignoring the response-body');
-    const text = new TextReader();
+    const body = new TextForwarder(this.output);
     for (let first = true; ; first = false) {
       const piece: Uint8Array | ReadFailure = yield* this.patient(reader, () => reader.piece());
+      if (typeof piece === 'string' || piece.length === 0) body.close();
       if (typeof piece === 'string') return this.broken(piece, reader);
       if (piece.length === 0) break;
       if (!ignored) this.received = reader.bodyBytes;
       if (first && flags.has('v') && !sys.isTerminal(1)) sys.stderr(`{ [${piece.length} bytes data]\n`);
-      if (!ignored) this.output(text.read(piece));
+      if (!ignored) body.write(sys, piece);
     }
     this.meterEnd(reader);
     if (/close/i.test(head.field('connection') ?? '') || head.version === '1.0') {
