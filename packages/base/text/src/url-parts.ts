@@ -16,7 +16,7 @@ export interface SplitUrl {
   readonly place: string;
   /** The parameters, with the character that begins them. */
   readonly query: string;
-  /** The query has an `@`, and could as well be the end of a password. */
+  /** The last `@` was taken for the end of the password, and could as well belong to a parameter. */
   readonly isAmbiguous: boolean;
 }
 
@@ -24,13 +24,12 @@ export interface SplitUrl {
 export function splitUrl(text: string): SplitUrl {
   const queryAt = queryStartOf(text);
   const [head, query] = [text.slice(0, queryAt), text.slice(queryAt)];
+  if (head.includes(':') && query.includes('@') && !CREDENTIAL_PARAMETER.test(query)) {
+    const lastAt = text.lastIndexOf('@');
+    return { ...splitUrl(text.slice(lastAt + 1)), login: text.slice(0, lastAt), isAmbiguous: true };
+  }
   const at = head.lastIndexOf('@');
-  return {
-    login: at < 0 ? undefined : head.slice(0, at),
-    place: head.slice(at + 1),
-    query,
-    isAmbiguous: head.includes(':') && query.includes('@') && !CREDENTIAL_PARAMETER.test(query),
-  };
+  return { login: at < 0 ? undefined : head.slice(0, at), place: head.slice(at + 1), query, isAmbiguous: false };
 }
 
 function queryStartOf(text: string): number {

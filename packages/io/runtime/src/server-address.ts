@@ -126,8 +126,7 @@ function readOne(text: string, before: ServerAddress | undefined, schemes: Schem
   if (name === undefined || scheme === undefined) {
     throw new WrongAddress(`expected ${shape}${named === undefined ? '' : `, not ${named}://`}`);
   }
-  const { login = '', place: server, query: parameters, isAmbiguous } = splitUrl(rest);
-  if (isAmbiguous) throw new WrongAddress('write ? in a password as %3F, and @ in a parameter as %40');
+  const { login = '', place: server, query: parameters } = splitUrl(rest);
   const who = credentials(login);
   const where = server + parameters;
   if (name === 'unix') {

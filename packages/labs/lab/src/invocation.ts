@@ -43,10 +43,9 @@ export function hidePasswords(text: string, words: readonly string[]): string {
   let hidden = text;
   for (const word of words) {
     const [, rest = ''] = /(?:rediss?|sentinel|unix|nats|tls):\/*(.*)/is.exec(word) ?? [];
-    const { login = '', query, isAmbiguous } = splitUrl(rest);
-    const written = isAmbiguous ? rest.slice(0, rest.lastIndexOf('@')) : login;
+    const { login = '', query } = splitUrl(rest);
     // Without a colon, all that stands before the @ is the password.
-    const [, user = '', password] = /^([^:]*:)?(.+)$/s.exec(written) ?? [];
+    const [, user = '', password] = /^([^:]*:)?(.+)$/s.exec(login) ?? [];
     if (password !== undefined) hidden = hidden.replaceAll(`${user}${password}@`, () => `${user}***@`);
     for (const [parameter, name = ''] of query.matchAll(/([\w.-]+)=.+?(?=&[A-Za-z_][\w.-]*=|$)/gs)) {
       if (isPasswordParameter(name)) hidden = hidden.replaceAll(parameter, `${name}=***`);

@@ -12,15 +12,12 @@ export interface ClientUrl {
   readonly address: string;
   readonly path: string;
   readonly parameters: readonly (readonly [name: string, value: string])[];
-  /** The address may be a part of the password. */
-  readonly isAmbiguous: boolean;
 }
 
 const ALIASES = new Map(Object.entries({ postgresql: 'postgres', mariadb: 'mysql', valkey: 'redis', zk: 'zookeeper' }));
 /** JDBC and SQLAlchemy add to the scheme. */
 const SCHEME = /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(.*)$/;
 const PLACE_AND_QUERY = /^([^\s/@?#;&=]+)(?:\/([^?]*))?(?:\?(.*))?$/;
-const AMBIGUOUS = 'the URL is ambiguous: write ? in a password as %3F, and @ in a parameter as %40';
 const AFTER_PASSWORD = 'what follows an & in the password (write it as %26)';
 const TLS_PARAMETER = /^(ssl-?mode|ssl|tls|usessl|requiressl)$/i;
 const WITHOUT_TLS = /^(disabled?|allow|prefer(red)?|false|0)$/i;
@@ -42,7 +39,6 @@ export const isUrl = (text: string): boolean => /^(jdbc:)?[\w+]+:\/\//.test(text
 /** A text says what is wrong. */
 export function databaseLoginOf(text: string): DatabaseLogin | string {
   const url = partsOf(text);
-  if (url?.isAmbiguous) return AMBIGUOUS;
   const kind = url?.scheme;
   if (url === undefined || (kind !== 'postgres' && kind !== 'mysql'))
     return 'expected a URL of postgres or mysql, such as postgres://user:password@$target/database';
@@ -71,7 +67,6 @@ export function databaseLoginOf(text: string): DatabaseLogin | string {
 /** A text says what is wrong. The login is not percent-encoded. Maintenance and feeds have no `type` to check. */
 export function builtInClientOf(type: string | undefined, text: string, command?: string): ProtocolOperation | string {
   const url = partsOf(text);
-  if (url?.isAmbiguous) return AMBIGUOUS;
   if (url !== undefined && url.scheme in USUAL_USERS) return 'the URL of a database belongs to session or transactions';
   if (url !== undefined && demandsTls(url)) return NO_TLS;
   if (url === undefined || !Object.hasOwn(CLIENT_OPERATIONS, url.scheme))
@@ -112,7 +107,6 @@ export function partsOf(text: string): ClientUrl | undefined {
     address: urls.map(({ address }) => address).join(','),
     path: urls.at(-1)!.path,
     parameters: urls.flatMap(({ parameters }) => parameters),
-    isAmbiguous: urls.some(({ isAmbiguous }) => isAmbiguous),
   };
 }
 
@@ -125,14 +119,14 @@ function listedUrls(text: string): string[] {
 
 function partsOfOne(text: string): ClientUrl | undefined {
   const [, scheme, rest = ''] = SCHEME.exec(text) ?? [];
-  const { login = '', place, query, isAmbiguous } = splitUrl(rest);
+  const { login = '', place, query } = splitUrl(rest);
   // A password, and a user who has one, may have any character. Without a password, the @ belongs to the path.
   const hasLogin = /:|^[^/?]*$/.test(login);
   const [, user = '', password] = hasLogin ? /^([^:]*)(?::(.*))?$/.exec(login)! : [];
   const [, address, path = '', pairs = ''] = PLACE_AND_QUERY.exec(hasLogin ? place + query : rest) ?? [];
   if (scheme === undefined || address === undefined) return undefined;
   const parameters = parametersOf(pairs);
-  return { scheme: ALIASES.get(scheme) ?? scheme, user, password, address, path, parameters, isAmbiguous };
+  return { scheme: ALIASES.get(scheme) ?? scheme, user, password, address, path, parameters };
 }
 
 /** Messages name parameters, so one that is probably the rest of a password loses its name. */

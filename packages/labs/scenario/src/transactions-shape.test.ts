@@ -45,6 +45,7 @@ it.each([
   ['mysql://me:x@db?password=a@b', { address: 'db', user: 'me', password: 'a@b' }],
   ['mysql://db?password=a&b@c&d', { address: 'db', ignored: Array(2).fill(expect.stringContaining('as %26')) }],
   ['postgres://me:a,b@c@one, postgres://me:a,b@c@two/app', { address: 'one,two', password: 'a,b@c', database: 'app' }],
+  ['postgres://me:a@b?c=d@db', { address: 'db', password: 'a@b?c=d' }],
   ['postgres://db/a@b', { address: 'db', database: 'a@b' }],
 ])('takes %s', (url, session) => {
   expect(read(client(url)).plan.operations[0]!.transport).toMatchObject({ session });
@@ -59,7 +60,6 @@ it.each([
   [client('oracle://db'), 'expected a URL of postgres or mysql'],
   [client('postgres://a,b/db?target_session_attrs=best'), 'must be one of any, read-write'],
   [client('postgres://db?sslmode=require'), 'speak no TLS'],
-  [client('postgres://me:a@b?c=d@db'), 'the URL is ambiguous'],
   [client('postgres://db:5432;password=a@b'), 'expected a URL of postgres or mysql'],
   [client('postgres://$target'), '$target needs the key to'],
   [client('mysql://db', 'read uncommitted'), 'promises none of the checks'],

@@ -107,8 +107,8 @@ export function secretsOf({ containers, services }: Cluster): string {
 }
 
 function passwordsOfUrl(text: string): string[] {
-  const { login = '', query, isAmbiguous } = splitUrl(/:\/\/(.*)/s.exec(text)?.[1] ?? '');
-  const inLogin = isAmbiguous ? /:\/\/[^:]*:(.*)@/.exec(text) : /:(.*)/s.exec(login);
+  const { login = '', query } = splitUrl(/:\/\/(.*)/s.exec(text)?.[1] ?? '');
+  const inLogin = /:(.*)/s.exec(login);
   const inQuery = [...query.matchAll(/([\w.-]+)=(.+?)(?=[;&][\w.-]+=|$)/gs)].filter(([, key]) => isSecretKey(key!));
   return [inLogin?.[1] ?? '', ...inQuery.map(([, , value]) => value!)];
 }

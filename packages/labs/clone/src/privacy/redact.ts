@@ -64,7 +64,9 @@ export const namesIn = ({ hosts, networks, containers, services }: Cluster): Rea
 
 /** A proxy's scheme and address. An @ in a query may be that of a password. */
 const proxyOf = (text: string): string | undefined =>
-  splitUrl(text.replace(/^\w+:\/\//, '')).query === '' ? PROXY.exec(text)?.slice(1).join('') : undefined;
+  !text.includes('?') && splitUrl(text.replace(/^\w+:\/\//, '')).query === ''
+    ? PROXY.exec(text)?.slice(1).join('')
+    : undefined;
 
 class Redactor {
   /** Node labels that decide where tasks run. */
