@@ -77,6 +77,9 @@ export class Machine {
   /** Hears of what a bug ended. Without it, what is thrown in the node reaches whoever drives the machine. */
   onFailure: ((failure: ContainedFailure) => void) | undefined = undefined;
 
+  /** Sees each event once the tables have it, and may emit further ones. */
+  onEvent: ((event: AnyRecord) => void) | undefined = undefined;
+
   private recording = true;
   /** With recording off: events that are kept all the same. */
   private kept: ((event: AnyRecord) => boolean) | undefined = undefined;
@@ -129,6 +132,7 @@ export class Machine {
         causeNode: this.causeNode, causeSequence: this.causeSequence, body: event });
     }
     this.node().evolve(event, this.clock);
+    this.onEvent?.(event);
   }
 
   /** Hands `body` to the underlay: it reaches `target` after `waitNs` at this node's NIC and the delay of the link. */

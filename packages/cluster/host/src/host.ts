@@ -110,7 +110,7 @@ export class HostNode implements Behaviour {
     this.processes = new Processes({ ...processPort(machine, this.kernel, new Services(() => this.dockerd,
       (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms, netnsDirectory(this.tables),
     this.workloads),
-    clockStepNs: () => this.tables.wallClock.stepNs }, runnable,
+    tracing: this.faults.sideEffects, clockStepNs: () => this.tables.wallClock.stepNs }, runnable,
     new Map([...hostPrograms(() => this.dockerd.socket, () => this.dockerd.profile().api),
       ['netreel-fill', fill], ['netreel-forget-files', forgetFiles(() => this.engine.files)]]));
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || this.uplink.shortcuts.hasObstacles, () => {
@@ -132,6 +132,7 @@ export class HostNode implements Behaviour {
       isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.nameAppeared(),
       disturbSwarm: () => { if (this.tables.swarm.member.node !== '') this.calm.disturb(); },
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });
+    this.dockerd.socket.around = (request, handle) => this.faults.sideEffects.duringRequest(request, handle);
     listenAtEngineSocket(this.unix, this.dockerd, machine);
     this.inside = new InsideFaults(this.faults, this.tables.engine, this.kernel.tables, pool);
     this.faultsChanged();

@@ -69,3 +69,4 @@ export type { LinkEvent, WaySink } from './meter/meter.js';
 export type { TcpPlace, TcpQuantity, TcpSink, TrafficPlace, TrafficQuantity, TrafficSink } from './meter/meter.js';
 export { LinkPaths, adviceToLinkRouter, describeLink } from './links/paths.js';
 export { meanOf } from './links/rate.js';
+export type { SideEffectKind } from './side-effects/kinds.js';

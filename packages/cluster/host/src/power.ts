@@ -63,10 +63,11 @@ export class PoweredHost implements Behaviour, MachineFaults {
 
   isOutside({ type }: AnyRecord): boolean {
     return type === 'FaultOrdered' || type === 'FaultLifted' || type === 'LeaderAsked' || type === 'StorageChanged'
-      || isNotice(type);
+      || type === 'SideEffectsRequested' || isNotice(type);
   }
 
   onInput(body: AnyRecord): void {
+    if (this.faults.sideEffects.takes(body, this.tables)) return;
     if (this.isOutside(body)) {
       if (!this.faults.onInput(body)) this.host.workloads.takes(body);
       return;

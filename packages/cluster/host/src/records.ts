@@ -30,6 +30,8 @@ export const hostInputs = defineRecords({
   FinalReadsDeferred: { number: 3143, fields: { workload: 'text' } },
   /** The scenario has taken its last step. */
   FinalReadsOrdered: { number: 3141, fields: { workload: 'text' } },
+  /** A checked workload with these targets begins. From now on the node records SideEffectSeen. */
+  SideEffectsRequested: { number: 3170, fields: { targets: 'texts' } },
   /** What a client sends in a call that is under way: standard input of attach and exec. */
   ApiInputGiven: { number: 21, fields: { call: 'int', text: 'text' } },
   /** It sends nothing more, but still reads. */
@@ -49,6 +51,11 @@ export const hostEvents = defineRecords({
   ShellLineEnded: { number: 3046, fields: { call: 'int', exitCode: 'int' } },
   /** The next part of a checked workload's history, after its clients' work. An empty one ends its calibration. */
   InterimHistoryKept: { number: 3142, fields: { workload: 'text', history: 'text' } },
+  /** Something that can explain an anomaly of a checked workload; `kind` is a SideEffectKind. `command`, `rule`: the
+   * call or the fault that caused it. `nodes`: the ends of a path. `subject`: a target, or the id of the container
+   * that a command runs as. `forNs`: how long the same may go on without another record. */
+  SideEffectSeen: { number: 3171, fields: { kind: 'text', command: 'int', rule: 'text', nodes: 'texts',
+    subject: 'text', forNs: 'ns' } },
   /** So many connections of a container were opened and then refused or reset within `spanNs`. Most of them,
    * `toServer`, went to `address` and `port`. `faults`: those in force, in words. */
   ReconnectStormSeen: { number: 3150, fields: { container: 'text', connections: 'int', spanNs: 'ns', address: 'text',

@@ -87,7 +87,7 @@ export class RouterNode implements Behaviour {
     this.workloads = new NodeWorkloads(machine, this.faults.rules);
     this.faults.onAdded = (rule) => this.workloads.addLoad(rule);
     const port = processPort(machine, this.kernel, undefined, undefined, undefined, undefined, this.workloads);
-    this.processes = new Processes(port, catalogueOf(catalogue, libraries));
+    this.processes = new Processes({ ...port, tracing: this.faults.sideEffects }, catalogueOf(catalogue, libraries));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.services = new OutsideServices(machine, this.faults);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
@@ -174,7 +174,7 @@ export class RouterNode implements Behaviour {
   }
 
   onInput(body: AnyRecord): void {
-    if (this.lines.takes(body as HostInput)) return;
+    if (this.faults.sideEffects.takes(body, this.tables) || this.lines.takes(body as HostInput)) return;
     if (!this.outside.takes(body) && !this.workloads.takes(body)) this.faults.onInput(body);
   }
 

@@ -47,6 +47,7 @@ export class TypedLines {
     const pid = this.processes.start({
       ...this.specOf(['sh', '-c', line]), stdin: input === undefined ? 'closed' : { text: input }, piped, tty: false,
     }, {
+      call,
       write: (stream, text) => {
         // The line has one answer, however long it runs.
         if (stdout.length + stderr.length + text.length > OUTPUT_BYTES_MOST) return false;

@@ -215,6 +215,11 @@ export class Uplink {
 
   /** Unless a fault rule has it otherwise. */
   private pass(target: number, body: AnyRecord, waitNs: number, leg?: Leg): void {
+    const effects = this.faults.sideEffects.faults;
+    if (effects !== undefined && body.type === 'FrameCrossed') {
+      effects.noteFrame(leg?.origin ?? this.machine.index, target, body as FrameCrossed & { frame: Frame },
+        this.tunnelPort());
+    }
     if (this.faults.rules.size > 0) this.tried(target, body, waitNs, leg);
     else this.send(target, body, waitNs, leg);
   }

@@ -65,6 +65,8 @@ export interface UdpNotice {
 
 export interface UdpSocket extends Readable {
   readonly id: number;
+  /** For an observer: the program sends a datagram to that port. */
+  onSend?: ((port: number, payload: Uint8Array) => void) | undefined;
   /** `::` is every address of both families. Port 0: the next free ephemeral port. */
   bind(address: Address, port: number): Errno | undefined;
   /** Only datagrams from there are received from now on, and errors from there are reported. */
@@ -227,6 +229,8 @@ export interface StreamSocket extends Readable {
 /** One of TCP. */
 export interface TcpSocket extends StreamSocket {
   readonly id: number;
+  /** For an observer: the program gives bytes to an established connection. */
+  onSend?: (() => void) | undefined;
   /** As `receive`, into an array of the caller's, which saves one for each call: how many bytes; 0 at the end. */
   receiveInto(target: Uint8Array): number | undefined;
   /** As `receive`, but the bytes stay to be read. */

@@ -21,6 +21,7 @@ import type { UnixListener } from './unix.js';
 
 /** `argv[0]` is the name by which the program was called. The program returns its exit status. */
 export type Program = (sys: Sys, argv: readonly string[]) => Operation<number>;
+import type { Tracer } from './tracer.js';
 
 export type Signal = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGTERM' | 'SIGUSR1' | 'SIGUSR2' | 'SIGWINCH'
   | 'SIGPIPE' | 'SIGALRM' | 'SIGILL' | 'SIGTRAP' | 'SIGABRT' | 'SIGBUS' | 'SIGFPE' | 'SIGSEGV' | 'SIGSTKFLT' | 'SIGCHLD'
@@ -155,6 +156,9 @@ export interface Sys {
    * holds of the real machine, and must not touch the simulation. Returns a function that removes it. */
   onEnd(listener: (ending: Ending) => void): () => void;
 
+  /** Hears what this process does to the rest of the lab. New children and sockets inherit it. */
+  tracer?: Tracer | undefined;
+
   /** For runtimes whose guests make Linux's own system calls. */
   readonly control: ProcessControl;
 
@@ -277,6 +281,7 @@ export interface RunOptions {
   /** The child's working directory, as an absolute path. */
   readonly cwd?: string;
   readonly credentials?: Credentials;
+  readonly tracer?: Tracer;
   /** The child leads a process group of its own. */
   readonly newGroup?: boolean;
   /** This process reaps the orphans among the child's descendants, in place of process 1. */

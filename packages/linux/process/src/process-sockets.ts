@@ -15,6 +15,7 @@ import type { Ipv6 } from '@netreel/wire';
 import type { NetView, Sys } from './contract.js';
 import { CALL } from './process-port.js';
 import type { ProcessWorld } from './process-start.js';
+import { type Tracer, actionOfDatagram } from './tracer.js';
 import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 
 interface Closable {
@@ -27,11 +28,15 @@ export abstract class ProcessSockets {
   abstract readonly credentials: Sys['credentials'];
   /** Created with the first socket, since many processes only sleep. */
   protected sockets: Set<Closable> | undefined = undefined;
+  tracer: Tracer | undefined = undefined;
 
   constructor(protected readonly world: ProcessWorld) {}
 
   udpSocket(): UdpSocket {
-    return this.ownServer(this.factory.udp());
+    const { tracer } = this;
+    const socket = this.ownServer(this.factory.udp());
+    if (tracer !== undefined) socket.onSend = (port, payload) => tracer.note(actionOfDatagram(port, payload));
+    return socket;
   }
   icmpSocket(): IcmpSocket {
     return this.own(this.factory.icmp());
@@ -40,16 +45,23 @@ export abstract class ProcessSockets {
     return this.own(this.factory.icmp6());
   }
   tcpSocket(): TcpSocket {
-    return this.own(this.factory.tcp());
+    const { tracer } = this;
+    const socket = this.own(this.factory.tcp());
+    tracer?.note('tried');
+    if (tracer !== undefined) socket.onSend = () => tracer.note('sent');
+    return socket;
   }
   tcpListener(): TcpListener {
+    this.tracer?.note('listened');
     return this.ownServer(this.factory.tcpListener());
   }
   packetSocket(link: number): PacketSocket {
     return this.own(this.world.port.packetSocket(this.net.netns, link));
   }
   unixSocket(path: string): UnixEnd {
-    return connectedTo(path, this, this.world.port.unix, this.net.netns);
+    const socket = connectedTo(path, this, this.world.port.unix, this.net.netns);
+    if (typeof socket !== 'string') this.tracer?.note('sent');
+    return socket;
   }
 
   get tls(): ProcessWorld['tls'] {

@@ -12,6 +12,7 @@ import type { PidNamespace } from './pid-namespace.js';
 import { Pipe } from './pipe.js';
 import type { ProcessPort } from './process-port.js';
 import type { ResourceLimits } from './resource-limits.js';
+import type { Tracer } from './tracer.js';
 
 export function variablesOf(given: Variables): ReadonlyMap<string, string> {
   if (!Array.isArray(given)) return given as ReadonlyMap<string, string>;
@@ -73,6 +74,7 @@ export interface ProcessStart {
   readonly ended: (() => void) | undefined;
   /** Offers to park a process that will only sleep from now on. Returns whether the table took it. */
   readonly rests: ((ns: number) => boolean) | undefined;
+  readonly tracer: Tracer | undefined;
 }
 
 /** What a process has in common with all others of its node. */
@@ -89,7 +91,7 @@ export interface ProcessWorld {
 export function childStart(start: ProcessStart, parent: Sys, options: RunOptions, port: ProcessPort): ProcessStart {
   return {
     ...start, env: options.env ?? parent.env, cwd: options.cwd ?? parent.cwd, files: parent.files,
-    hasSubreaper: options.hasSubreaper ?? start.hasSubreaper,
+    hasSubreaper: options.hasSubreaper ?? start.hasSubreaper, tracer: options.tracer ?? parent.tracer,
     limits: parent.limits, credentials: options.credentials ?? start.credentials,
     background: start.background || options.background === true, lasting: options.lasting === true,
     ...inherited(start, options, port), umask: parent.umask, ended: options.ended, init: false, rests: undefined,

@@ -61,6 +61,10 @@ export interface ProcessIo {
   asserted?(line: string): void;
   /** The id of the process's container; absent on the host itself. */
   readonly container?: string;
+  /** The id of its exec; empty or absent for a container's first process. */
+  readonly exec?: string;
+  /** For a line that is typed on the host: the number of that call. */
+  readonly call?: number;
   /** That container's present name. */
   containerName?(): string | undefined;
   /** Absent where what the process was started with may have changed since. */

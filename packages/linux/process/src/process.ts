@@ -63,6 +63,7 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
 
   constructor(world: ProcessWorld, protected start: ProcessStart, protected readonly group: ControlGroup) {
     super(world);
+    this.tracer = start.tracer;
     this.waiting = new Waiting(world.port, group, this);
     group.processBegan();
     this.pid = this.groupId = this.sessionId = start.pids.next();
@@ -306,6 +307,7 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
     for (const target of targets) {
       // A namespace's first process cannot be killed from inside it (pid_namespaces(7)).
       if (signal === 0 || (target.pid === 1 && signal === 'SIGKILL')) continue;
+      if (target instanceof Process && target.tracer !== this.tracer) this.tracer?.note('signalled');
       // Delivery comes later in this moment, because the signal may end the sender.
       this.waiting.soon(() => target.deliver(signal));
     }

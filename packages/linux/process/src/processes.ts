@@ -120,7 +120,7 @@ export class Processes implements ProcessTable {
       terminal, onTerminal: spec.tty ? ON_TERMINAL : ELSEWHERE,
       direct: spec.piped === true ? ELSEWHERE : ALL_DIRECT, pids, lasting: false,
       packages: spec.packages ?? NO_PACKAGES, background: false, stdout, stderr, outlet: entry, ended: undefined,
-      rests: (ns) => this.rest(pid, spec, io, ns),
+      rests: (ns) => this.rest(pid, spec, io, ns), tracer: this.port.tracing?.tracerOf(io),
     }, group);
     this.entries.set(pid, entry);
     root.onExit = this.exit(pid, entry, pids, spec.pidns);

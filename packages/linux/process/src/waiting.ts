@@ -7,6 +7,7 @@ import type { ControlGroup } from './control-group.js';
 import { TIME_SLICE_NS, WAKE_STEPS } from './cpu.js';
 import { ProgramFailure } from './failure.js';
 import { CALL, type ProcessPort } from './process-port.js';
+import type { Tracer } from './tracer.js';
 
 export type Waitable = Parameters<Sys['waitReadable']>[0][number];
 
@@ -18,6 +19,7 @@ export interface Waiter {
   /** The program has made a step. */
   stepped(): void;
   readonly argv: readonly string[];
+  readonly tracer: Tracer | undefined;
   /** The program has thrown. */
   failed(error: unknown): void;
 }
@@ -196,12 +198,16 @@ export class Waiting {
   /** Runs code of the program. An error that it throws ends only that program. */
   contained(action: () => void): void {
     const isWithin = this.running;
+    const { tracing } = this.port;
+    const outer = tracing?.running;
     this.running = true;
+    if (tracing !== undefined) tracing.running = this.waiter;
     try {
       action();
     } catch (error) {
       this.waiter.failed(error);
     }
+    if (tracing !== undefined) tracing.running = outer;
     this.running = isWithin;
     if (!isWithin) this.waiter.stepped();
   }

@@ -10,6 +10,8 @@ import { hostEvents } from '../records.js';
 export type Listener = (event: AnyRecord) => void;
 
 export class DockerSocket {
+  /** Wraps the engine's first step for each request. */
+  around = (_request: ApiRequest, handle: () => void): void => handle();
   private readonly listeners = new Map<number, Listener>();
   private readonly side: ApiSide;
   private lastCall = 0;
@@ -26,7 +28,7 @@ export class DockerSocket {
   send(request: ApiRequest, listener: Listener): number {
     const call = ++this.lastCall;
     this.listeners.set(call, listener);
-    if (this.answers()) this.side.called(call, request);
+    if (this.answers()) this.around(request, () => this.side.called(call, request));
     else this.tell(unanswered(call));
     return call;
   }

@@ -192,7 +192,7 @@ interface EarlyInput {
 
 /** What a process says goes to the engine. */
 class ContainerIo implements ProcessIo {
-  constructor(protected readonly driver: ProcessDriver, readonly container: string, protected readonly exec: string) {}
+  constructor(protected readonly driver: ProcessDriver, readonly container: string, readonly exec: string) {}
 
   write(stream: 'stdout' | 'stderr', text: string): void {
     this.driver.wrote(this.container, this.exec, stream, text);

@@ -1,7 +1,8 @@
 // The faults of one node: takes orders, lets rules go when their time is over, and says what becomes of a message.
 
-import { type AnyRecord, type Machine, NEVER, type SimTime, assert } from '@netreel/sim';
+import { type AnyRecord, MILLISECOND, type Machine, NEVER, type SimTime, assert } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
+import { SideEffectRecorder } from '../side-effects/recorder.js';
 import { type Fate, type Strike, strikeOf, unharmed } from './fate.js';
 import { type KnownNetwork, isFrom, isOnPath, matcherOf } from './match.js';
 import { type MachineEffect, type NameEffect, type TrafficEffect, isAboutTraffic } from './effects/all.js';
@@ -26,9 +27,13 @@ interface Asked {
   readonly strikes: () => boolean;
   readonly strike: Strike;
   readonly backlog: SimTime[];
+  /** How many messages in a row it has dropped, damaged or held back. */
+  keptRun: number;
 }
 
 const PPM = 1_000_000;
+/** TCP takes a segment for lost that is delayed so long: TCP_RTO_MIN. */
+const HELD_BACK_NS = 200 * MILLISECOND;
 
 /** The names of the NICs by which a message leaves and arrives. */
 export type NicNames = readonly [sender: string, receiver: string];
@@ -53,9 +58,13 @@ export class Faults {
   own: MachineFaults | undefined = undefined;
   /** Set in a frozen copy of a lab: rules no longer end with their time. */
   isLasting = false;
+  /** Like the rules, it outlasts a loss of power. */
+  readonly sideEffects: SideEffectRecorder;
 
   constructor(private readonly machine: Machine, readonly rules: FaultRules,
-    private readonly networks: () => Iterable<KnownNetwork> = () => []) {}
+    private readonly networks: () => Iterable<KnownNetwork> = () => []) {
+    this.sideEffects = new SideEffectRecorder(machine);
+  }
 
   /** For onlookers alone: a rule changed bytes of a frame. */
   onCorrupted: ((frame: Frame) => void) | undefined = undefined;
@@ -77,19 +86,19 @@ export class Faults {
 
   /** What becomes of a message on the underlay; undefined when no rule is for this path. */
   onUnderlay(target: string, traffic: Traffic, sender = this.machine.name, nics = FIRST_NICS): Fate | undefined {
-    return this.fateOn(sender === this.machine.name ? target : `${sender}>${target}`,
+    return this.fateOn(sender === this.machine.name ? target : `${sender}>${target}`, [sender, target],
       (rule) => rule.inside === undefined && isOnPath(rule, sender, target), traffic, (rule) => isOnNics(rule, nics));
   }
 
   /** The same on a link of a switch; `isThere` says whether a rule names it. */
   onLink(link: string, isThere: (rule: FaultRule) => boolean, traffic: Traffic): Fate | undefined {
-    return this.fateOn(`link/${link}`, isThere, traffic);
+    return this.fateOn(`link/${link}`, [], isThere, traffic);
   }
 
   /** The same at a place inside of the node; `isThere` says whether a rule names it, `concerns` this message. */
   inside(place: string, isThere: (rule: FaultRule) => boolean, traffic: Traffic,
     concerns?: (rule: FaultRule) => boolean): Fate | undefined {
-    return this.fateOn(`inside/${place}`, (rule) => rule.inside !== undefined
+    return this.fateOn(`inside/${place}`, [this.machine.name], (rule) => rule.inside !== undefined
       && isFrom(rule, this.machine.name) && isThere(rule), traffic, concerns);
   }
 
@@ -148,7 +157,7 @@ export class Faults {
     return this.own !== undefined && !isAboutTraffic(rule) && isFrom(rule, this.machine.name);
   }
 
-  private fateOn(path: string, isFor: (rule: FaultRule) => boolean, traffic: Traffic,
+  private fateOn(path: string, nodes: readonly string[], isFor: (rule: FaultRule) => boolean, traffic: Traffic,
     concerns?: (rule: FaultRule) => boolean): Fate | undefined {
     let asked = this.paths.get(path);
     if (asked === undefined) {
@@ -157,9 +166,17 @@ export class Faults {
     }
     if (asked.length === 0) return undefined;
     const fate = unharmed();
-    for (const { rule, matches, strikes, strike } of asked) {
-      if (concerns?.(rule) === false || !matches(traffic) || !strikes()) continue;
+    for (const each of asked) {
+      const { rule, matches, strikes, strike, keptRun } = each;
+      if (concerns?.(rule) === false || !matches(traffic)) continue;
+      each.keptRun = 0;
+      if (!strikes()) continue;
+      const { delayNs } = fate;
       strike(traffic, fate, this.machine.now());
+      if (fate.lostTo !== '' || rule.effect.kind === 'corrupt' || fate.delayNs - delayNs >= HELD_BACK_NS) {
+        each.keptRun = keptRun + 1;
+        this.sideEffects.faults?.noteKept(rule, nodes, each.keptRun);
+      }
       if (rule.effect.kind === 'corrupt' && traffic.frame !== undefined) this.onCorrupted?.(traffic.frame);
       this.countDown(rule);
       if (fate.lostTo !== '') break;
@@ -190,7 +207,7 @@ export class Faults {
     const traffic = rule.inside === undefined ? rule.traffic : anyNetwork;
     const backlog = this.takeBacklog(path, rule);
     const strike = strikeOf(rule, rule.effect, draws, backlog);
-    return { rule, matches: matcherOf(traffic, this.networks), strike, backlog,
+    return { rule, matches: matcherOf(traffic, this.networks), strike, backlog, keptRun: 0,
       strikes: rule.chancePpm >= PPM ? () => true : () => draws.chance(rule.chancePpm, PPM) };
   }
 }

@@ -42,6 +42,10 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
   FinalReadsDeferred: ({ workload }) => `the final reads of workload ${String(workload)} follow the last step`,
   FinalReadsOrdered: ({ workload }) => `the final reads of workload ${String(workload)} are due`,
+  SideEffectsRequested: () => 'a checked workload begins, so side effects are recorded',
+  SideEffectSeen: ({ kind, command, rule, nodes, subject }) =>
+    ['side effect:', kind, ...nodes as string[], subject, command && `by call ${Number(command)}`,
+      rule && `by fault ${String(rule)}`].filter(Boolean).join(' '),
   InterimHistoryKept: ({ workload, history }) =>
     `workload ${String(workload)} has ${history === '' ? 'ended its calibration' : 'handed over its history so far'}`,
   ReconnectStormSeen: ({ container, connections }) =>

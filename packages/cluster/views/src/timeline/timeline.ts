@@ -41,13 +41,14 @@ const KINDS: readonly (readonly [string, RegExp])[] = [
   ['filter', /^(Table|Chain|Policy|Rule|Flow)/],
   ['socket', /^(Socket|Tcp)/],
   ['cpu', /^CpuCharged$/],
+  ['side-effect', /^SideEffect/],
 ];
 
 /** What a reader can ask for; `message` is what nodes tell each other, `other` what has no kind of its own. */
 export const RECORD_KINDS: readonly string[] = [...KINDS.map(([kind]) => kind), 'message', 'other'];
 
-/** Left out unless asked for: every frame, message, charge and entry of the managers' log would bury the rest. */
-export const QUIET_KINDS: readonly string[] = ['frame', 'message', 'log', 'cpu'];
+/** Left out unless asked for: every frame, message, charge, side effect and log entry would bury the rest. */
+export const QUIET_KINDS: readonly string[] = ['frame', 'message', 'log', 'cpu', 'side-effect'];
 
 const KIND_OF_TYPE = new Map<string, string>();
 

@@ -22,6 +22,7 @@ const wakeWriter = (socket: UdpSocket): void => socket.onWritable?.();
 
 /** A socket of {@link Udp}. */
 export class BoundUdpSocket implements UdpSocket {
+  onSend: UdpSocket['onSend'] = undefined;
   onReadable: (() => void) | undefined = undefined;
   onWritable: (() => void) | undefined = undefined;
   dontFragment = false;
@@ -112,6 +113,7 @@ export class BoundUdpSocket implements UdpSocket {
       const refusal = this.udp.bind(this, typeof address === 'number' ? 0 : IPV6_UNSPECIFIED, 0);
       if (refusal !== undefined) return refusal;
     }
+    this.onSend?.(port, payload);
     // Docker's embedded DNS server has its sockets in the container's namespace.
     if (this.localAddress !== EMBEDDED_DNS) this.udp.tellSent(this.localPort, port, payload);
     return source === undefined && options === undefined && this.mark === 0

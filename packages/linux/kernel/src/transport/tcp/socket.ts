@@ -25,6 +25,7 @@ const NOTHING = new Uint8Array(0);
 export class BoundTcpSocket implements TcpSocket, Owner {
   onReadable: (() => void) | undefined = undefined;
   onWritable: (() => void) | undefined = undefined;
+  onSend: (() => void) | undefined = undefined;
   localAddress: Address = 0;
   v6only = false;
   localPort = 0;
@@ -158,6 +159,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     const { name } = connection.state;
     if (name === 'SYN-SENT' || name === 'SYN-RECEIVED') return 0;
     if (name !== 'ESTABLISHED' && name !== 'CLOSE-WAIT') return 'EPIPE';
+    this.onSend?.();
     const impaired = this.faulty ?? this.impaired;
     if (impaired !== undefined) return impaired.send(bytes, flags) || (this.takeError() ?? 0);
     return write(connection, bytes, flags);

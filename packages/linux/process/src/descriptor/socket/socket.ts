@@ -88,6 +88,7 @@ export type SocketSys = SocketCaller
     | 'icmpSocket'
     | 'icmp6Socket'
     | 'unixListeners'
+    | 'tracer'
     | 'net'
     | 'disown'
     | 'cwd'

@@ -123,6 +123,7 @@ export class UnixDescription extends SocketDescription {
     const found = this.find(address, caller);
     if (typeof found === 'string') return found;
     const { name, owner } = found;
+    if (this.sys.unixListeners?.ownerOf(name) !== undefined) this.sys.tracer?.note('sent');
     if (this.type === 'datagram') {
       this.target = owner ?? this.target;
       return owner === undefined ? 'ECONNREFUSED' : undefined;

@@ -1,0 +1,31 @@
+// What a node records about the causes that could explain an anomaly of a checked workload.
+
+export type SideEffectKind =
+  /** A command sent bytes to a server, or changed its files. */
+  | 'reached'
+  /** The processes of that command listen on a port, so they are a server, and what they reached does not count. */
+  | 'served'
+  /** A server's volume was removed. */
+  | 'erased'
+  /** A server's container was removed. */
+  | 'removed'
+  /** The engine ended a server's container on somebody's order. */
+  | 'stopped'
+  /** A server ended, started again, was paused or signalled, or met a fault; or its network changed. */
+  | 'disturbed'
+  /** A fault keeps the traffic between these nodes, or at this one, from arriving until it ends. */
+  | 'blocked'
+  /** Programs on these two nodes send each other packets. */
+  | 'talked'
+  /** A workload's target names this node, or a container on it. */
+  | 'located';
+
+/** The fields of the event `SideEffectSeen`. */
+export interface SideEffect {
+  readonly kind: SideEffectKind;
+  readonly call?: number;
+  readonly rule?: string;
+  readonly nodes?: readonly string[];
+  readonly subject?: string;
+  readonly forNs?: number;
+}

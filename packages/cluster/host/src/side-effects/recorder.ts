@@ -1,0 +1,201 @@
+// Records what commands and faults do to the servers of a node, once a checked workload has asked for it.
+// The judge of that workload then knows which step can have changed its data, without reading any command.
+
+import type { ApiRequest } from '@netreel/docker-api';
+import { type EngineEvent, type EngineTables, engineEvents, isRunning } from '@netreel/engine';
+import type { KernelEvent } from '@netreel/kernel';
+import type { ProcessIo, TracingPort } from '@netreel/process';
+import { type AnyRecord, type Machine, type SimTime, isRecord, isRecordIn, recordOf } from '@netreel/sim';
+import type { FaultRules } from '../fault/tables.js';
+import { hostEvents, hostInputs } from '../records.js';
+import { CommandTracer } from './command-tracer.js';
+import { FaultEffects } from './fault-effects.js';
+import type { SideEffect } from './kinds.js';
+import { Servers } from './servers.js';
+
+/** The events by which `ip`, `tc`, `iptables` and `nft` change where packets get. */
+const NETWORK_CHANGES: ReadonlySet<string> = new Set<KernelEvent['type']>([
+  'LinkDown',
+  'LinkDeleted',
+  'LinkMtuSet',
+  'AddressDeleted',
+  'RouteAdded',
+  'RouteDeleted',
+  'QdiscAdded',
+  'QdiscChanged',
+  'PolicySet',
+  'RuleAppended',
+  'RuleInserted',
+  'RuleDeleted',
+  'IpsetChanged',
+  'NftTableSet',
+  'NftChainsRewritten',
+]);
+
+interface NodeTables {
+  /** The router has no engine. */
+  readonly engine?: EngineTables;
+  readonly faults: FaultRules;
+}
+
+export class SideEffectRecorder implements TracingPort {
+  running: TracingPort['running'] = undefined;
+  /** Undefined until a workload asks. */
+  faults: FaultEffects | undefined = undefined;
+  private servers: Servers | undefined = undefined;
+  /** The open calls' latest requests to the engine, by their causes. The engine's later steps keep a request's cause. */
+  private readonly requests = new Map<string, { readonly call: number; readonly at: SimTime }>();
+  /** By the id of an exec, or of a container that a command has created and that is no server. */
+  private readonly tracers = new Map<string, CommandTracer>();
+  /** By container: the call that has asked the engine to end it, or 0. */
+  private readonly stops = new Map<string, number>();
+
+  constructor(private readonly machine: Machine) {}
+
+  /** Sees every input. Returns whether it was meant for the recorder alone. */
+  takes(input: AnyRecord, tables: NodeTables): boolean {
+    if (isRecord(hostInputs, input, 'SideEffectsRequested')) {
+      this.begin(input.targets, tables);
+      return true;
+    }
+    if (this.servers !== undefined && isRecord(hostInputs, input, 'ApiCalled'))
+      this.noteRequest(input.call, input.request as unknown as ApiRequest);
+    return false;
+  }
+
+  /** Lets the engine handle a request of the running process. What it does meanwhile is not done by that process. */
+  duringRequest(request: ApiRequest, handle: () => void): void {
+    const { running } = this;
+    if (running?.tracer instanceof CommandTracer) this.noteRequest(running.tracer.call, request);
+    // The engine may start a process for a client's operation, whose tracer does not follow it there.
+    else running?.tracer?.note('sent');
+    this.running = undefined;
+    try {
+      handle();
+    } finally {
+      this.running = running;
+    }
+  }
+
+  tracerOf({ call, container = '', exec }: ProcessIo): CommandTracer | undefined {
+    if (this.servers === undefined) return undefined;
+    return call === undefined ? this.tracers.get(exec || container) : this.newTracer(call);
+  }
+
+  private begin(targets: readonly string[], { engine, faults }: NodeTables): void {
+    this.servers ??= new Servers(engine);
+    this.faults ??= new FaultEffects(this.machine, faults, this.emit);
+    this.machine.onEvent = (event) => this.see(event);
+    for (const row of engine?.containers.values() ?? []) if (isRunning(row)) this.addServer(row.id);
+    const { name, address } = this.machine.lab.nodes[this.machine.index]!;
+    for (const subject of targets) {
+      if (this.servers.isHere(subject, name, address)) this.emit({ kind: 'located', subject });
+    }
+  }
+
+  private addServer(container: string): void {
+    this.tracers.delete(container);
+    this.servers!.add(container);
+  }
+
+  private newTracer(call: number, container = ''): CommandTracer {
+    return new CommandTracer(call, this.machine, (effect) => {
+      if (effect.kind === 'served' && container !== '') this.addServer(container);
+      this.emit({ ...effect, subject: container });
+    });
+  }
+
+  private noteRequest(call: number, { method, path }: ApiRequest): void {
+    this.requests.set(this.causeKey(), { call, at: this.machine.trueNow() });
+    if (method === 'PUT' && path.endsWith('/archive')) this.emit({ kind: 'reached', call });
+  }
+
+  private causeKey(): string {
+    const { causeNode, causeSequence } = this.machine.cause();
+    return `${causeNode}/${causeSequence}`;
+  }
+
+  private see(event: AnyRecord): void {
+    this.faults!.see(event);
+    if (isRecordIn(engineEvents, event)) this.seeEngine(event);
+    else if (NETWORK_CHANGES.has(event.type) && this.running?.tracer instanceof CommandTracer)
+      this.emit({ kind: 'disturbed', call: this.running.tracer.call });
+    else if (isRecord(hostEvents, event, 'ApiAnswered') || isRecord(hostEvents, event, 'HostCommandEnded')) {
+      for (const [key, { call }] of this.requests) if (call === event.call) this.requests.delete(key);
+    }
+  }
+
+  private seeEngine(event: EngineEvent): void {
+    const servers = this.servers!;
+    switch (event.type) {
+      case 'FileStored':
+      case 'FileGrown':
+      case 'FilePatched':
+      case 'FileRemoved':
+        return this.running?.tracer?.note(servers.canRead(event.tree, event.path) ? 'stored' : 'wrote');
+      case 'FileMoved': {
+        const isStored = [event.from, event.to].some((path) => servers.canRead(event.tree, path));
+        return this.running?.tracer?.note(isStored ? 'stored' : 'wrote');
+      }
+      case 'ContainerCreated':
+        return this.follow(event.id, event.id);
+      case 'ExecCreated':
+        return this.follow(event.id, '');
+      case 'ExecEnded':
+        return void this.tracers.delete(event.id);
+      case 'ContainerStarted':
+        if (servers.has(event.id)) this.emitForRequest('disturbed');
+        else if (!this.tracers.has(event.id)) servers.add(event.id);
+        return;
+      case 'NoticePosted':
+        if (event.action === 'kill' && servers.has(event.actor)) this.stops.set(event.actor, this.requester());
+        return;
+      case 'ContainerDied':
+        return this.noteEnd(event.id);
+      case 'ContainerPaused':
+        return servers.has(event.id) ? this.emitForRequest('disturbed') : undefined;
+      case 'EndpointForgotten':
+        return servers.has(event.container) ? this.emitForRequest('disturbed') : undefined;
+      case 'ContainerRemoved':
+        return this.noteRemoval(event.id);
+      case 'VolumeRemoved':
+        return servers.hasVolume(event.name) ? this.emitForRequest('erased') : undefined;
+      default:
+    }
+  }
+
+  /** The engine creates execs for health checks too, but not at the moment of a request. */
+  private follow(id: string, container: string): void {
+    const request = this.requests.get(this.causeKey());
+    if (request?.at === this.machine.trueNow()) this.tracers.set(id, this.newTracer(request.call, container));
+  }
+
+  private noteEnd(container: string): void {
+    const call = this.stops.get(container);
+    this.stops.delete(container);
+    if (this.servers!.has(container)) this.emit(call === undefined ? { kind: 'disturbed' } : { kind: 'stopped', call });
+  }
+
+  private noteRemoval(container: string): void {
+    const servers = this.servers!;
+    this.tracers.delete(container);
+    if (!servers.has(container)) return;
+    this.emitForRequest('removed');
+    if (!servers.hasLastingStorage(container)) this.emitForRequest('reached');
+    servers.remove(container);
+  }
+
+  /** The call for which the engine works at this moment, or 0. */
+  private requester(): number {
+    return this.requests.get(this.causeKey())?.call ?? 0;
+  }
+
+  private emitForRequest(kind: SideEffect['kind']): void {
+    this.emit({ kind, call: this.requester() });
+  }
+
+  private readonly emit = ({ kind, call = 0, rule = '', nodes = [], subject = '', forNs = 0 }: SideEffect): void =>
+    this.machine.emit(
+      recordOf(hostEvents, { type: 'SideEffectSeen', kind, command: call, rule, nodes, subject, forNs }),
+    );
+}
