@@ -34,7 +34,7 @@ export const endsDrain = (operation: ClientOperation): boolean =>
 export function findWrongDeliveries(history: readonly ClientOperation[], mayRepeat: boolean): Anomaly | undefined {
   const queues = deliveriesOf(history);
   // One kind for all queues before the next, so that the kind does not depend on which queue was hit.
-  for (const find of [unreadable, lost, invented, ...(mayRepeat ? [] : [duplicated])]) {
+  for (const find of [unreadable, lostMessagesOf, invented, ...(mayRepeat ? [] : [duplicated])]) {
     for (const queue of queues) {
       const found = find(queue);
       if (found !== undefined) return found;
@@ -107,7 +107,7 @@ function unreadable({ enqueues, delivered }: Deliveries): Anomaly | undefined {
   return { kind: 'unreadable answer', detail, operations: [] };
 }
 
-function lost({ enqueues, missing, excused, drained }: Deliveries): Anomaly | undefined {
+export function lostMessagesOf({ enqueues, missing, excused, drained }: Deliveries): Anomaly | undefined {
   if (missing.length === excused) return undefined;
   const acknowledged = enqueues.filter(({ outcome }) => outcome === 'ok');
   // The last ones lie nearest to the fault that lost them.

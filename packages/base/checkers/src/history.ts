@@ -41,6 +41,8 @@ export interface Subscription {
   readonly events: readonly (readonly [at: number, position: string, event: number | string | null])[];
   /** Why it broke off. */
   readonly ending?: string;
+  /** The reader itself ended it, at a limit or at a message that it could not read. */
+  readonly hasHungUp?: true;
   /** The server said that the next events are gone, and perhaps which is its oldest position. */
   readonly hasExpired?: true;
   readonly oldest?: string;

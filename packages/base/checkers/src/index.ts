@@ -1,8 +1,7 @@
 // Histories of clients' operations, and the checkers that judge them.
 
-export type { Circumstances, DataSource, TypedCommand } from './aftermath/circumstances.js';
-export { disturbs, wordsOf } from './aftermath/circumstances.js';
-export { type WorkloadVerdict, judgeWorkload } from './aftermath/verdict.js';
+export type { Circumstances, DataSource, SideEffect } from './aftermath/circumstances.js';
+export { type WorkloadVerdict, judgeWorkload } from './aftermath/judge-workload.js';
 export { type Anomaly, type LostSpan, type ShownOperation, byKey, describeValue, lostSpanOf } from './anomaly.js';
 export type { CycleStep } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';

@@ -5,6 +5,7 @@ import { type CheckName, DATA_TYPES } from './data-types/all.js';
 import type { CheckSettings } from './data-types/data-type.js';
 import { COPIES_DIFFER } from './divergence.js';
 import type { ClientHistory, ClientOperation } from './history.js';
+import { PASSED, type Verdict, failed, undecided } from './verdict.js';
 
 export interface HistoryQuestion extends CheckSettings {
   readonly check: CheckName;
@@ -33,6 +34,13 @@ export function judgeClientHistory(
   // Whether copies that still change differ in the last pass is a matter of chance.
   const isChance = kind === 'not settled' && found?.kind === COPIES_DIFFER;
   return found !== undefined && !isUnreadable && !isChance ? found : { kind, detail, operations: [] };
+}
+
+/** The verdict for what a checker has found. */
+export function verdictOf(anomaly: Anomaly | undefined): Verdict {
+  if (anomaly?.kind !== 'undecided') return anomaly === undefined ? PASSED : failed(anomaly);
+  const remedy = 'give the workload more `keys` or fewer `clients`';
+  return undecided(anomaly, { reason: 'the checker gave up', remedy, isTolerated: false });
 }
 
 function withoutKey(operation: ClientOperation): ClientOperation {

@@ -7,9 +7,21 @@ import type { Span } from './evidence.js';
 import { type ClientHistory, type ClientOperation, DECLINED, type Exchange } from './history.js';
 import { type HistoryQuestion, judgeClientHistory } from './judge.js';
 import { canonical, itemsOf } from './models.js';
+import { type Doubt, type Verdict, failed, undecided } from './verdict.js';
 
 const DOES_NOT_WORK = 'the scenario does not work even alone';
 const DOUBTFUL = 'doubtful acknowledgement';
+
+const SHORT_READ: Doubt = {
+  reason: 'the read may have a limit that the values of the surge exceed',
+  remedy: 'remove the limit, or the surge',
+  isTolerated: false,
+};
+const ODD_ANSWERS: Doubt = {
+  reason: 'those answers may be errors',
+  remedy: 'say by the key `ok` what a success looks like',
+  isTolerated: false,
+};
 
 /** So many operations show that a pattern is no chance. */
 const SAMPLE_MIN = 3;
@@ -23,32 +35,38 @@ interface Conditions {
   readonly recoverNs: number;
 }
 
-/** What takes the place of the checker's `anomaly`; undefined if the scenario's operations are not at fault. */
+/** What takes the place of the checker's `result`; undefined if the scenario's operations are not at fault. */
 export function findSlip(
   history: ClientHistory,
   question: HistoryQuestion,
-  anomaly: Anomaly | undefined,
+  result: Verdict,
   conditions: Conditions,
-): Anomaly | undefined {
+): Verdict | undefined {
   const { isCalm } = conditions;
   const { calibration, exchanges = [] } = history;
+  const anomaly = result.verdict === 'undecided' && result.isTolerated ? undefined : result.anomaly;
   if (calibration !== undefined && isCalm({ from: 0, until: calibration.endedAt })) {
     const problem = calibration.problem ?? contradictionOfModel(history, question);
-    if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, calibration.exchanges);
+    if (problem !== undefined) return failed(slipOf(DOES_NOT_WORK, problem, calibration.exchanges));
   }
   if (anomaly?.kind === 'no first read') {
     const answered = exchanges.filter(({ answer }) => answer);
     const hint = answered.length > 0 ? '. "absent" says what a key without a value answers' : '';
-    return slipOf(anomaly.kind, anomaly.detail + hint, answered);
+    return failed(slipOf(anomaly.kind, anomaly.detail + hint, answered));
   }
-  if (anomaly !== undefined && OWN_KINDS.includes(anomaly.kind)) return slipOf(anomaly.kind, anomaly.detail, exchanges);
+  if (anomaly !== undefined && OWN_KINDS.includes(anomaly.kind))
+    return failed(slipOf(anomaly.kind, anomaly.detail, exchanges));
   // A read with a limit may suffice for the workload's own values, and not for those of a surge.
   const paged = anomaly && history.hasSurged && pagedRead(history);
-  if (paged) return slipOf('undecided', `after a surge, ${paged}`, []);
+  if (paged) return undecided(slipOf('undecided', `after a surge, ${paged}`, []), SHORT_READ);
   const calm = history.operations.filter(({ end }) => isCalm({ from: 0, until: end }));
   const problem = anomaly === undefined ? unreadTransactions(history, calm) : misreading(history, calm, conditions);
-  if (problem !== undefined) return slipOf(DOES_NOT_WORK, problem, exchanges);
-  return anomaly && (doubtfulAcknowledgement(history, question, calm) ?? withHintOfPages(anomaly, history, conditions));
+  if (problem !== undefined) return failed(slipOf(DOES_NOT_WORK, problem, exchanges));
+  if (result.verdict !== 'failed') return undefined;
+  const doubtful = doubtfulAcknowledgement(history, question, calm);
+  if (doubtful !== undefined) return undecided(doubtful, ODD_ANSWERS);
+  const hinted = withHintOfPages(result.anomaly, history, conditions);
+  return hinted && failed(hinted);
 }
 
 /** After a fault, reads that lack even the latest changes may be paged, or the server may have stopped storing. */
@@ -200,6 +218,6 @@ function doubtfulAcknowledgement(
   if (judgeClientHistory({ ...history, operations }, question) !== undefined) return undefined;
   const problem =
     `the check fails only because of ${odd.length} of the answers to ${odd[0]!.type}, which differ from all `
-    + 'before the first fault; say by the key "ok" what a success looks like';
+    + 'before the first fault';
   return slipOf(DOUBTFUL, problem, [odd[0]!.oddExchange!]);
 }

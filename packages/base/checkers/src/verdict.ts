@@ -5,7 +5,9 @@ import type { Anomaly } from './anomaly.js';
 export type Verdict =
   | { readonly verdict: 'passed'; readonly anomaly?: undefined }
   | { readonly verdict: 'failed'; readonly anomaly: Anomaly }
-  | ({ readonly verdict: 'undecided'; readonly anomaly: Anomaly } & Doubt);
+  | Undecided;
+
+export type Undecided = { readonly verdict: 'undecided'; readonly anomaly: Anomaly } & Doubt;
 
 /** Why an anomaly neither fails its check nor lets it pass. */
 export interface Doubt {
@@ -21,7 +23,7 @@ export const PASSED: Verdict = { verdict: 'passed' };
 
 export const failed = (anomaly: Anomaly): Verdict => ({ verdict: 'failed', anomaly });
 
-export const undecided = (anomaly: Anomaly, doubt: Doubt): Verdict => ({ verdict: 'undecided', anomaly, ...doubt });
+export const undecided = (anomaly: Anomaly, doubt: Doubt): Undecided => ({ verdict: 'undecided', anomaly, ...doubt });
 
 /** The first of the gravest verdicts: a failure outranks a doubt, and a doubt outranks a pass. */
 export function worstOf(verdicts: readonly Verdict[]): Verdict {

@@ -15,7 +15,7 @@ export class TimeSplit {
   }
 
   windowEnded({ finalReads: { all } }: ScenarioOperator, now: SimTime): void {
-    const isLoaded = all.some(({ startedAt, step }) => now < startedAt + step.workload!.lastsNs);
+    const isLoaded = all.some(({ run, step }) => now < run.startedAt + step.workload!.lastsNs);
     this.add(isLoaded ? 'load' : this.ms.load === 0 ? 'start' : 'settling');
   }
 

@@ -35,7 +35,7 @@ export interface Operator {
 const FILES: ReadonlySet<string> = new Set(['FileStored', 'FileGrown', 'FilePatched', 'FileMoved', 'FileLinked',
   'FileRemoved']);
 const ANSWERS: ReadonlySet<string> = new Set(['ApiBegun', 'ApiStreamed', 'ApiAnswered', 'HostCommandEnded',
-  'InterimHistoryKept', 'FaultRemoved', 'LeaderReported', 'ReconnectStormSeen']);
+  'InterimHistoryKept', 'FaultRemoved', 'LeaderReported', 'SideEffectSeen', 'ReconnectStormSeen']);
 const LAST: ReadonlySet<string> = new Set(['ApiAnswered', 'HostCommandEnded']);
 
 /** Whether an operator has to see the record. */
@@ -45,12 +45,7 @@ export function isAnswer(record: HistoryRecord): boolean {
 
 /** Whether an operator has to see the event. */
 export function isAnswerEvent(event: AnyRecord): boolean {
-  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event) || isCrash(event);
-}
-
-/** Whether a container has ended that its restart policy starts again. */
-export function isCrash(event: AnyRecord): boolean {
-  return event.type === 'ContainerDied' && (event as { restarting?: boolean }).restarting === true;
+  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event);
 }
 
 /** Whether a file of the host itself changed, and not one of a container or a volume. */

@@ -16,7 +16,6 @@ import { LabOperator } from './lab-operator.js';
 import { LoopbackPorts } from './loopback-ports.js';
 import type { PlannedLab } from './options.js';
 import { nearestPlaces } from './recording.js';
-import { Happenings } from './workloads/happenings.js';
 
 /** Windows between two appends to the journal, in a small lab. */
 const WINDOWS_A_BATCH = 256;
@@ -69,7 +68,6 @@ const plainStage =
 
 export class Driver {
   readonly operator: LabOperator;
-  readonly happenings: Happenings;
   private isClosed = false;
   private readonly maker: NodeMaker;
   private readonly world: World;
@@ -91,17 +89,13 @@ export class Driver {
   ) {
     const { lab, images } = planned;
     this.lab = lab;
-    this.happenings = new Happenings(lab);
     const debugging = new OpenDebugging(lab, () => this.maker.nodes);
     this.stage = (stageOf ?? plainStage(planned))(
       {
         ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
         ...(images === undefined ? {} : { programs: images.programs }),
       },
-      (commit, node) => {
-        recorder.sink(commit, node);
-        this.happenings.see(commit, node);
-      },
+      (commit, node) => recorder.sink(commit, node),
     );
     ({ operator: this.operator, maker: this.maker, world: this.world } = this.stage);
     this.maker.onFailure = failureLog();

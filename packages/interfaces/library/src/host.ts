@@ -3,9 +3,19 @@
 import type { Duration } from './duration.js';
 import type { CommandFailed, Result } from './failures.js';
 
+export interface CommandOptions {
+  /** The virtual time in which the command must end. */
+  readonly within?: Duration;
+  /**
+   * The names of the workloads whose data the command changes or ends on purpose. Their checks end before it. It must
+   * keep all other data; `[]` says so for all.
+   */
+  readonly resets?: readonly string[];
+}
+
 /** How a lab carries out the lines of its hosts. */
 interface Typist {
-  type(line: string, within: Duration | undefined): Promise<Result>;
+  type(line: string, options: CommandOptions): Promise<Result>;
   failed(line: string, result: Result, since: number): CommandFailed;
   /** Work that nobody may wait for when the lab ends. */
   watched<T>(work: () => Promise<T>): Promise<T>;
@@ -25,19 +35,19 @@ export class Host {
    * Runs a shell line on the host, such as `docker ps -q | wc -l`, and returns its standard output. Throws
    * {@link CommandFailed} when it ends with another status than 0, or does not end `within` a span of virtual time.
    */
-  run(line: string, { within }: { readonly within?: Duration } = {}): Promise<string> {
+  run(line: string, options: CommandOptions = {}): Promise<string> {
     const { typist } = this;
     return typist.watched(async () => {
       const since = typist.now();
-      const result = await typist.type(line, within);
+      const result = await typist.type(line, options);
       if (result.exit !== 0) throw typist.failed(line, result, since);
       return result.stdout;
     });
   }
 
   /** Runs a shell line on the host, and returns the result for any exit status. */
-  try(line: string, { within }: { readonly within?: Duration } = {}): Promise<Result> {
-    return this.typist.watched(() => this.typist.type(line, within));
+  try(line: string, options: CommandOptions = {}): Promise<Result> {
+    return this.typist.watched(() => this.typist.type(line, options));
   }
 
   /**

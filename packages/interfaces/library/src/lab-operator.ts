@@ -16,6 +16,7 @@ import {
   recordOf,
 } from '@netreel/sim';
 import {
+  type Author,
   type CommandResult,
   type FaultStep,
   type Heard,
@@ -24,8 +25,11 @@ import {
   type Operator,
   type Order,
   type PendingCall,
+  STEP_CALLS_FROM,
   type Session,
+  SideEffectLog,
   TypistFiles,
+  WorkloadRunner,
   isLastAnswer,
   isOfHostFiles,
   openSession,
@@ -48,6 +52,9 @@ interface Detachment {
   readonly ended: (result: CommandResult) => void;
 }
 
+/** The author of the calls that a test makes with a Docker client of its own. Later numbers are those of a search. */
+const OWN_CLIENT: Author = { step: 'a call of the test', startedAt: 0 };
+
 /** Hosts boot at 0 and get a moment to do so. */
 const BOOT_NS = 100 * MILLISECOND;
 
@@ -56,6 +63,7 @@ export class LabOperator implements Operator {
   until: SimTime = 0;
   private readonly distanceNs: number;
   readonly engines: HostEngines;
+  readonly workloads: WorkloadRunner;
   private readonly files: TypistFiles;
   private readonly inputs: Order[] = [];
   private readonly tasks = new Set<Task>();
@@ -77,6 +85,8 @@ export class LabOperator implements Operator {
   ) {
     this.distanceNs = Underlay.of(lab).lookaheadNs;
     this.engines = new HostEngines(lab);
+    const sideEffects = new SideEffectLog(lab, (call) => (call < STEP_CALLS_FROM ? OWN_CLIENT : undefined));
+    this.workloads = new WorkloadRunner(lab, sideEffects);
     this.files = new TypistFiles(files, lab.sharedFolders !== undefined);
   }
 
@@ -107,11 +117,14 @@ export class LabOperator implements Operator {
   }
 
   /** Types a line; `end` hears what came of it, or of nothing when it took longer than `limitNs`. */
-  type(node: number, line: string, limitNs: number, end: Task['end'], detachment?: Detachment): void {
+  type(node: number, line: string, author: Author, limitNs: number, end: Task['end'], detachment?: Detachment): void {
     const at = this.soonest;
     const session = openSession(
       line,
-      () => this.nextCall(),
+      () => {
+        this.workloads.sideEffects.claim(this.nextCall(), author);
+        return this.calls;
+      },
       true,
       this.engines.profileOf(node).api,
       this.files.on(node),
@@ -214,6 +227,7 @@ export class LabOperator implements Operator {
 
   observe(node: number, record: HistoryRecord): void {
     this.engines.observe(node, record.body);
+    this.workloads.observe(node, record);
     if (isRecord(hostEvents, record.body, 'LeaderReported'))
       for (const take of this.leaderQuestions) take(node, record.body);
     if (isOfHostFiles(record.body)) {

@@ -1,9 +1,10 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
+import type { Author } from '@netreel/world';
 import { type AnyRecord, NEVER, type SimTime, hasSetting, recordOf } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { hostInputs, lineWith, serviceNamesOf } from '@netreel/host';
-import { traceAt } from '@netreel/lab';
+import { doubtLines, traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
 import { ReportRedaction } from '@netreel/share';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
@@ -53,7 +54,8 @@ export class Lab implements AsyncDisposable {
       .map(
         ({ name, index }) =>
           new Host(name, {
-            type: (line, within) => this.workloads.aroundCommand(line, () => this.type(index, line, within)),
+            type: (line, { within, resets }) =>
+              this.workloads.aroundCommand(resets, (author) => this.type(index, line, author, within)),
             failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
             watched: (work) => this.watched(work),
             now: () => this.driver.operator.until,
@@ -63,6 +65,7 @@ export class Lab implements AsyncDisposable {
     const outsideHost = planned.lab.nodes.find(({ isOutside }) => isOutside)?.name;
     this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
     this.workloads = new Workloads({
+      report: (result) => this.report(result),
       seed: this.seed,
       calibratesClients: hasSetting(planned.lab, 'calibrate-clients'),
       failsUndecided: planned.failsUndecided,
@@ -224,9 +227,7 @@ export class Lab implements AsyncDisposable {
   workload(options: WorkloadOptions): Promise<readonly HistoryOperation[]> {
     return this.watched(async () => {
       this.mustLive();
-      const result = await this.workloads.run(options);
-      if (result.anomaly !== undefined) throw this.failureOf(result);
-      return result.history;
+      return (await this.workloads.run(options)).history;
     });
   }
 
@@ -249,7 +250,7 @@ export class Lab implements AsyncDisposable {
     for (const { promise } of this.pending) promise?.catch(() => undefined);
     const late = this.workloads.needFinalReads
       ? await this.workloads.finish().then(
-          (result) => result && this.failureOf(result),
+          () => undefined,
           (error: Error) => error,
         )
       : undefined;
@@ -262,18 +263,27 @@ export class Lab implements AsyncDisposable {
     if (failure !== undefined) throw failure;
   }
 
-  private failureOf({ check, anomaly, since, plan }: WorkloadResult): CheckFailed {
-    const complaint = [`${anomaly!.kind}: ${anomaly!.detail}`, ...anomalyLines(anomaly!)].join('\n    ');
+  /** Returns the error by which a workload fails the test. An undecided one that does not is a warning. */
+  private report({ check: name, verdict, fails, since, plan }: WorkloadResult): CheckFailed | undefined {
+    if (verdict.verdict === 'passed') return undefined;
+    const { anomaly } = verdict;
     const redaction = new ReportRedaction({ lab: this.planned.lab, commands: [plan] });
-    return this.noted(new CheckFailed(check, redaction.mask(complaint), this.place(since)));
+    const detail = `${anomaly.kind}: ${anomaly.detail}`;
+    const undecided = verdict.verdict === 'undecided' ? { reason: verdict.reason, remedy: verdict.remedy } : undefined;
+    const doubt = doubtLines({ ...(undecided && { undecided }) });
+    const complaint = redaction.mask([detail, ...doubt, ...(fails ? anomalyLines(anomaly) : [])].join('\n    '));
+    const error = fails ? this.noted(new CheckFailed(name, complaint, this.place(since))) : undefined;
+    if (!fails) process.emitWarning(`${name}: ${complaint}`);
+    if (undecided) this.recording.noteUndecided(redaction.mask({ name, held: !fails, detail, undecided }), error);
+    return error;
   }
 
-  private async type(node: number, line: string, within: Duration | undefined): Promise<Result> {
+  private async type(node: number, line: string, author: Author, within: Duration | undefined): Promise<Result> {
     this.mustLive();
     if (typeof line !== 'string') throw new UserError(EXIT.wrong, `expected a shell command, not ${typeof line}`);
     const limitNs = within === undefined ? this.planned.limitNs : nanosecondsOf('within', within);
     const result = await this.driver.ask<Omit<Result, 'at'> | undefined>((operator, end) =>
-      operator.type(node, line, limitNs, end),
+      operator.type(node, line, author, limitNs, end),
     );
     if (result === undefined && this.hasEnded) {
       throw new UserError(EXIT.wrong, `the lab ended before this command did: ${line}`);

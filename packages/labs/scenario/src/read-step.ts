@@ -38,7 +38,7 @@ interface Head {
 type Act = (path: Path, head: Head, value: unknown, options: Options) => Step[];
 
 /** Options that not every step has. */
-const COMMAND_OPTIONS = ['background', 'expect', 'within', 'save'] as const;
+const COMMAND_OPTIONS = ['background', 'expect', 'within', 'save', 'resets'] as const;
 const OPTIONS_OF: Readonly<Record<string, readonly string[]>> = { check: ['within'], reachable: ['within'],
   unreachable: ['within'], visit: ['within'] };
 
@@ -58,6 +58,7 @@ export class StepReader {
 
   /** Names of the workloads so far. */
   readonly workloads = new Set<string>();
+  private readonly checkedWorkloads: string[] = [];
 
   constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes,
     private readonly deployment?: Deployment, private readonly calibratesClients = false,
@@ -114,6 +115,8 @@ export class StepReader {
     return this.read(path, written).map((step) => {
       if (step.at === undefined) throw this.source.error(path,
         'a step under meanwhile needs a time, for example at: 12s');
+      if (step.kind === 'command' && step.resets?.length) throw this.source.error([...path, 'resets'],
+        'a command under meanwhile must keep the data; put one with resets under steps');
       if (step.kind === 'command') return { ...step, background: true };
       if (step.kind === 'fault' || step.kind === 'lift' || step.kind === 'seed') return step;
       throw this.source.error(path,
@@ -155,8 +158,17 @@ export class StepReader {
     for (const [, name] of command.matchAll(MADE_BY_NAME)) this.containers.set(name!, host);
     return { ...head, kind: 'command', host, command, background: options.background ?? false,
       ...(options.save === undefined ? {} : { save: options.save }),
+      ...(options.resets && { resets: this.resetWorkloads([...path.slice(0, -1), 'resets'], options.resets) }),
       ...(options.expect === undefined ? {} : { expect: withoutUndefined(options.expect) }),
       ...(options.within === undefined ? {} : { withinNs: options.within }) };
+  }
+
+  private resetWorkloads(path: Path, names: readonly string[]): readonly string[] {
+    const known = this.checkedWorkloads;
+    const unknown = names.find((name) => !known.includes(name));
+    if (unknown === undefined) return names;
+    throw new UnknownName(EXIT.wrong, this.source.error(path, `no checked workload ${JSON.stringify(unknown)} before `
+      + `this step; there are ${known.join(', ') || 'none'}${didYouMean(unknown, known)}`).message);
   }
 
   /** A line that no shell takes is a slip, unless the step expects it to fail. */
@@ -239,6 +251,7 @@ export class StepReader {
     const usual = hasOperations(workload) ? this.calibratesClients && { calibrate: true }
       : isPoisson && { arrivals: 'poisson' as const };
     const step = { ...head, ...workloadStep(this.source, path, { ...usual, ...workload }, host, container) };
+    if (hasOperations(workload)) this.checkedWorkloads.push(workload.name);
     if (workload.group === undefined) return step;
     const group = { name: workload.group.name, members: workload.group.members };
     this.groups.push(group);

@@ -38,6 +38,10 @@ export const stepOptions = z.strictObject({
   within: duration.optional().describe('Retry every second for this long until the expectation holds'),
   save: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'a variable name consists of letters, digits and _').optional()
     .describe('Keep standard output; later commands use it as ${NAME}'),
+  resets: z.union([z.string().transform((name) => [name]), z.array(z.string())],
+    { error: 'expected the name of a checked workload, or a list of them' }).optional()
+    .describe('Checked workloads whose data this command changes or ends on purpose. Their final reads come first. '
+      + 'The command must keep all other data; `[]` says so for all'),
 });
 
 const steps = z.array(z.record(z.string(), z.unknown(), { error: ({ input }) =>

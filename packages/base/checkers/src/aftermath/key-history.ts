@@ -2,7 +2,7 @@
 
 import { byKey, firstReadOf, isAnsweredRead } from '../anomaly.js';
 import { DATA_TYPES, type DataTypeName } from '../data-types/all.js';
-import type { ClientHistory, ClientOperation } from '../history.js';
+import { type ClientHistory, type ClientOperation, DECLINED } from '../history.js';
 
 /** Two consecutive answers of one target that differ. */
 export interface Change {
@@ -28,7 +28,7 @@ export class KeyHistory {
 
   constructor(
     private readonly data: DataTypeName,
-    operations: readonly ClientOperation[],
+    private readonly operations: readonly ClientOperation[],
   ) {
     this.key = operations[0]!.key;
     this.work = operations.filter((each) => !followsWork(each));
@@ -56,6 +56,16 @@ export class KeyHistory {
   /** Each target's last answer to a read that began before `at`. */
   latestBefore(at: number): ClientOperation[] {
     return [...new Map(this.reads.filter(({ start }) => start < at).map((read) => [read.target, read])).values()];
+  }
+
+  /** Whether a target that had answered a read left a later one unanswered, as a server does that starts again. */
+  hadOutageBefore({ start }: ClientOperation): boolean {
+    const answering = new Set<string | undefined>();
+    return this.operations.some((each) => {
+      if (each.type !== 'read' || each.reason === DECLINED || each.start >= start) return false;
+      if (each.outcome === 'ok') answering.add(each.target);
+      return each.outcome !== 'ok' && answering.has(each.target);
+    });
   }
 
   /** Whether the read lacks something that was acknowledged. False where the data type allows no lag. */

@@ -1,9 +1,10 @@
 // All that Netreel knows of one kind of data: its operations, how clients draw them, and how a history is judged.
 
+import type { SideEffect } from '../aftermath/circumstances.js';
 import type { Anomaly } from '../anomaly.js';
-import type { Span } from '../evidence.js';
 import type { ClientHistory, ClientOperation, FeedTraits, Invocation, Json } from '../history.js';
 import type { Model } from '../models.js';
+import type { Verdict } from '../verdict.js';
 
 export interface DataType<Change extends string = string, Check extends string = string> {
   /** The operations beside `read`, by the keys that a scenario has for them. */
@@ -40,8 +41,12 @@ export interface DataType<Change extends string = string, Check extends string =
   readonly slipOf?: (calm: readonly ClientOperation[], history: ClientHistory) => string | undefined;
   /** Whether the operation shows the data in the end; by default, a final read that was answered does. */
   readonly isFinal?: (operation: ClientOperation) => boolean;
-  /** The history in which the final operations that these faults have spoilt are unknown. */
-  readonly excuse?: (history: ClientHistory, faults: readonly Span[]) => ClientHistory;
+  /** The verdict of a type that has doubts of its own. `judge` gives that of its checker. */
+  readonly weigh?: (
+    history: ClientHistory,
+    judge: (history: ClientHistory) => Verdict,
+    sideEffects: readonly SideEffect[],
+  ) => Verdict;
   /** What a pass rests on beside its acknowledged changes, in place of the number of reads. */
   summary?(history: ClientHistory): string;
   /** What these targets have shown in the end, if that is not the agreement of their copies. */

@@ -1,7 +1,8 @@
 // Queues, whose dequeue takes one message or finds none.
 
-import { deliveriesOf, endsDrain, findWrongDeliveries, repeatsOf } from '../deliveries.js';
+import { deliveriesOf, endsDrain, findWrongDeliveries, lostMessagesOf, repeatsOf } from '../deliveries.js';
 import { canonical } from '../models.js';
+import { undecided } from '../verdict.js';
 import { type DataType, counted } from './data-type.js';
 
 export const queue: DataType<'enqueue' | 'dequeue', 'at-least-once' | 'exactly-once'> = {
@@ -34,16 +35,19 @@ export const queue: DataType<'enqueue' | 'dequeue', 'at-least-once' | 'exactly-o
     const surplus = unacknowledged === 0 ? '' : ` and ${unacknowledged} after an unknown enqueue`;
     return `${delivered} came out, ${repeated} of them twice${surplus}`;
   },
-  doubtsOf: ({ operations, keys }) =>
-    deliveriesOf(operations)
-      .filter(({ missing, excused }) => missing.length > 0 && missing.length === excused)
-      .map(({ missing, blind }) => {
-        const name = keys.length > 1 ? ` of queue ${missing[0]!.key!}` : '';
-        return (
-          `${counted(missing.length, 'acknowledged message')}${name} never came out, and may be lost or taken by `
-          + `${counted(blind.length, 'dequeue')} with an unknown outcome; the last: ${blind.at(-1)!.reason!}`
-        );
-      }),
+  weigh(history, judge) {
+    const result = judge(history);
+    const open = deliveriesOf(history.operations).find(({ missing }) => missing.length > 0);
+    if (result.verdict !== 'passed' || open === undefined) return result;
+    const { blind } = open;
+    const dequeues = `${counted(blind.length, 'dequeue')} with an unknown outcome`;
+    return undecided(lostMessagesOf({ ...open, excused: 0 })!, {
+      reason: `${dequeues} may have taken them; the last: ${blind.at(-1)!.reason!}`,
+      remedy:
+        'acknowledge a message only after its delivery, or say by `failed` which answers mean that nothing was taken',
+      isTolerated: true,
+    });
+  },
   finalSummary: (targets, time) =>
     `after the final drain, none came${targets.length === 0 ? '' : ` on ${targets.join(', ')}`} for ${time}`,
   isFinal: endsDrain,

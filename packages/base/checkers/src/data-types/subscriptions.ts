@@ -2,7 +2,7 @@
 
 import type { ClientOperation } from '../history.js';
 import { findWrongEvents } from '../subscriptions/check.js';
-import { excuseCutOffMembers } from '../subscriptions/cut-off.js';
+import { weighFeed } from '../subscriptions/doubts.js';
 import { isSubscribe, makesEvent } from '../subscriptions/feed-log.js';
 import { type DataType, counted, drawWithValue } from './data-type.js';
 
@@ -20,7 +20,7 @@ export const subscriptions: DataType<never, 'exactly-once' | 'at-least-once'> = 
   contentOf: () => '',
   changesOf: (operation) => (makesEvent(operation) ? [operation] : []),
   isFinal: ({ phase, outcome }) => phase === 'final' && outcome === 'ok',
-  excuse: excuseCutOffMembers,
+  weigh: weighFeed,
   summary({ operations }) {
     const done = operations.filter(({ outcome, phase }) => outcome === 'ok' && phase !== 'calibration');
     const subscribed = done.filter(isSubscribe);

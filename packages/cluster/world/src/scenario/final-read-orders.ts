@@ -1,11 +1,11 @@
 // Orders the final reads of a scenario's checked workloads, once its steps and its counted faults are over.
 // Reads around the commands before that show whether a command or a fault has changed the data.
 
-import { disturbs } from '@netreel/checkers';
-import { hostEvents, hostInputs } from '@netreel/host/records';
-import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay, isRecord, recordOf } from '@netreel/sim';
+import { hostEvents } from '@netreel/host/records';
+import { type HistoryRecord, MINUTE, NEVER, type SimTime, Underlay, isRecord } from '@netreel/sim';
 import { CountedRules } from '../counted-rules.js';
-import { type Order, isCrash } from '../operator.js';
+import type { Order } from '../operator.js';
+import type { WorkloadRun } from '../workloads/runner.js';
 import type { CommandStep, FaultStep, Scenario, Step, StepResult } from './spec.js';
 
 /** The final reads wait this long for a fault that ends after so many messages. */
@@ -13,14 +13,17 @@ const COUNTED_MAX_NS = 5 * MINUTE;
 
 export interface RunningWorkload {
   readonly step: CommandStep;
-  readonly node: number;
-  readonly startedAt: SimTime;
-  /** The parts of its history that it has handed over, and when the first one came. */
-  parts?: string[];
-  readAt?: SimTime;
-  calibratedAt?: SimTime;
+  readonly run: WorkloadRun;
   /** When its final reads were ordered. */
   orderedAt?: SimTime;
+}
+
+/** How far a scenario's steps have come. */
+export interface Progress {
+  /** When the last step is over; NEVER until that is known. */
+  stepsEndAt(): SimTime;
+  /** The next step, and when the one before lets it start. That time is NEVER until it is known. */
+  upcoming(): readonly [step: Step | undefined, at: SimTime];
 }
 
 interface Gap {
@@ -35,20 +38,17 @@ export class FinalReadOrders {
   /** The rules with a count that are in force, and those of their named senders that still count. */
   private readonly counted = new Map<string, { readonly senders: Set<number>; readonly isTimed: boolean }>();
   private readonly unspent: CountedRules;
-  /** When containers ended that their restart policies started again. */
-  readonly crashes: SimTime[] = [];
   /** The coming moments between steps, each with the index of the step that follows it. */
   private gaps: Gap[] = [];
-  private readonly calibrating: RunningWorkload[] = [];
+  private readonly calibrating: WorkloadRun[] = [];
   private busyUntil: SimTime = 0;
   private parent: { readonly orders: FinalReadOrders; readonly at: SimTime } | undefined;
   /** From then on a fork gives the orders. */
   private forkedAt: SimTime = NEVER;
 
-  /** `stepsEndAt` says when the last step is over, and NEVER until that is known. */
   constructor(
     private readonly scenario: Scenario,
-    private readonly stepsEndAt: () => SimTime,
+    private readonly progress: Progress,
   ) {
     this.unspent = new CountedRules(scenario.lab.nodes);
   }
@@ -64,16 +64,19 @@ export class FinalReadOrders {
     orders.forkedAt = at;
   }
 
-  /** The order that goes before the start of a checked workload. */
-  defer(workload: RunningWorkload): Order {
+  add(workload: RunningWorkload): void {
     this.workloads.add(workload);
-    if (workload.step.workload!.calibrates) this.calibrating.push(workload);
-    return orderOf('FinalReadsDeferred', workload, workload.startedAt);
+    if (workload.step.workload!.calibrates) this.calibrating.push(workload.run);
   }
 
-  /** A fault, or a wait that may time one, starts no sooner. NEVER while a workload calibrates its clients. */
+  /**
+   * A fault, or a wait that may time one, starts after all calibrations, and a step with `resets` after the end of
+   * those workloads. NEVER until then.
+   */
   earliestStartOf(step: Step): SimTime {
-    if (this.calibrating.length === 0 || !(step.kind === 'wait' || isFault(step))) return 0;
+    if (step.kind === 'command' && step.resets?.length)
+      return this.resetBy(step).length > 0 ? NEVER : this.lastBusyAt();
+    if (this.calibrating.length === 0 || !(step.kind === 'wait' || step.kind === 'fault')) return 0;
     const latest = Math.max(...this.calibrating.map(({ calibratedAt = NEVER }) => calibratedAt));
     return Math.min(NEVER, latest + Underlay.of(this.scenario.lab).lookaheadNs);
   }
@@ -103,16 +106,6 @@ export class FinalReadOrders {
   }
 
   observe(node: number, { body, at }: HistoryRecord): void {
-    if (isRecord(hostEvents, body, 'InterimHistoryKept')) {
-      const { workload, history } = body;
-      for (const each of [...this.workloads].filter(({ step }) => step.workload!.name === workload)) {
-        each.calibratedAt ??= at;
-        if (history === '') continue;
-        (each.parts ??= []).push(history);
-        each.readAt ??= at;
-      }
-    }
-    if (this.workloads.size > 0 && isCrash(body)) this.crashes.push(at);
     if (isRecord(hostEvents, body, 'FaultRemoved')) this.faultRemoved(node, body.id, at);
   }
 
@@ -130,37 +123,55 @@ export class FinalReadOrders {
   nextAt(): SimTime {
     if (this.workloads.size === 0 && this.parent === undefined) return NEVER;
     const gap = this.gaps.find((each) => this.needsReads(each) && this.idleAt(each.at).length > 0);
-    return gap?.at ?? this.finalAt();
+    return Math.min(gap?.at ?? NEVER, this.resetAt(), this.finalAt());
   }
 
   take(until: SimTime): Order[] {
     if (this.workloads.size === 0 && this.parent === undefined) return [];
     const repeated = this.gaps
       .filter((gap) => gap.at < until && this.needsReads(gap))
-      .flatMap(({ at }) => this.idleAt(at).map((each) => orderOf('FinalReadsDeferred', each, at)));
+      .flatMap(({ at }) => this.idleAt(at).map(({ run }) => run.order('read', at)));
     this.gaps = this.gaps.filter(({ at }) => at >= until);
-    const at = this.finalAt();
-    const waiting = at < until ? this.all.filter(({ orderedAt }) => orderedAt === undefined) : [];
+    const reset = this.settle(this.resetBy(this.progress.upcoming()[0]), this.resetAt(), until);
+    return [...repeated, ...reset, ...this.settle(this.all, this.finalAt(), until)];
+  }
+
+  private settle(workloads: readonly RunningWorkload[], at: SimTime, until: SimTime): Order[] {
+    const waiting = at < until ? workloads.filter(isWaiting) : [];
     for (const each of waiting) each.orderedAt = at;
-    return [...repeated, ...waiting.map((each) => orderOf('FinalReadsOrdered', each, at))];
+    return waiting.map(({ run }) => run.order('settle', at));
+  }
+
+  private resetBy(step: Step | undefined): RunningWorkload[] {
+    const names = step?.kind === 'command' ? step.resets : undefined;
+    return names === undefined ? [] : this.all.filter(({ run }) => names.includes(run.link));
+  }
+
+  /** When the final reads are due of the workloads that the next step resets. */
+  private resetAt(): SimTime {
+    const [step, freeAt] = this.progress.upcoming();
+    const waiting = this.resetBy(step).filter(isWaiting);
+    const at = waiting.length === 0 ? NEVER : Math.max(freeAt, this.lastBusyAt(), ...waiting.map(workEndOf));
+    return at < this.forkedAt ? at : NEVER;
+  }
+
+  private lastBusyAt(): SimTime {
+    return Math.max(this.busyUntil, this.parent?.orders.lastBusyAt() ?? 0);
   }
 
   /** The workloads whose clients have done their work by then, and which wait for their final reads. */
   private idleAt(at: SimTime): RunningWorkload[] {
-    return this.all.filter(
-      ({ orderedAt, startedAt, step }) => orderedAt === undefined && startedAt + step.workload!.lastsNs <= at,
-    );
+    return this.all.filter((each) => isWaiting(each) && workEndOf(each) <= at);
   }
 
-  /** The final reads follow the last step anyway. Without a fault, there is nothing to tell a command from. */
+  /** The final reads follow the last step anyway. */
   private needsReads({ next }: Gap): boolean {
-    const { steps, meanwhile = [] } = this.scenario;
-    const adjoinsCommand = next < steps.length && [next - 1, next].some((index) => steps[index]?.kind === 'command');
-    return adjoinsCommand && (this.parent !== undefined || meanwhile.length > 0 || hasFault(steps));
+    const { steps } = this.scenario;
+    return next < steps.length && [next - 1, next].some((index) => steps[index]?.kind === 'command');
   }
 
   private finalAt(): SimTime {
-    const at = this.all.some(({ orderedAt }) => orderedAt === undefined) ? this.dueAt() : NEVER;
+    const at = this.all.some(isWaiting) ? this.dueAt() : NEVER;
     return at < this.forkedAt ? at : NEVER;
   }
 
@@ -168,10 +179,10 @@ export class FinalReadOrders {
     const { parent } = this;
     const hasCounted = [...this.counted.values()].some(({ isTimed }) => !isTimed);
     return Math.max(
-      Math.min(NEVER, this.stepsEndAt() + (hasCounted ? COUNTED_MAX_NS : 0)),
+      Math.min(NEVER, this.progress.stepsEndAt() + (hasCounted ? COUNTED_MAX_NS : 0)),
       this.busyUntil,
       parent === undefined ? 0 : Math.max(parent.at, parent.orders.dueAt()),
-      ...this.all.map(({ startedAt, step }) => startedAt + step.workload!.lastsNs),
+      ...this.all.map(workEndOf),
     );
   }
 }
@@ -191,22 +202,6 @@ export function endOfSteps(
 /** A background command of which nobody expects anything may run for ever. */
 export const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
 
-const isFault = (step: Step): boolean =>
-  step.kind === 'fault' || (step.kind === 'command' && !step.workload && disturbs(step.command));
+const isWaiting = ({ orderedAt }: RunningWorkload): boolean => orderedAt === undefined;
 
-const knownFaults = new WeakMap<readonly Step[], boolean>();
-
-/** It is asked in every window, so the answer is cached. */
-function hasFault(steps: readonly Step[]): boolean {
-  if (!knownFaults.has(steps)) knownFaults.set(steps, steps.some(isFault));
-  return knownFaults.get(steps)!;
-}
-
-function orderOf(
-  type: 'FinalReadsDeferred' | 'FinalReadsOrdered',
-  { node, step }: RunningWorkload,
-  at: SimTime,
-): Order {
-  const body = recordOf(hostInputs, { type, workload: step.workload!.name });
-  return { node, at, body };
-}
+const workEndOf = ({ run, step }: RunningWorkload): SimTime => run.startedAt + step.workload!.lastsNs;

@@ -2,10 +2,11 @@
 // It sits one hop of the underlay away from every host: whatever it orders arrives no sooner than that.
 
 import { type AnyRecord, NEVER, SECOND, type HistoryRecord, type SimTime, Underlay, assert } from '@netreel/sim';
-import { joinHistoryParts } from '@netreel/checkers';
 import { hostFileChange, lineWith } from '@netreel/host';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
+import { WorkloadRun, WorkloadRunner } from '../workloads/runner.js';
+import type { Author } from '../workloads/side-effect-log.js';
 import { complaintsAbout } from './expect.js';
 import { FinalReadOrders, type RunningWorkload, endOfSteps, mustEnd } from './final-read-orders.js';
 import { LeaderFaults } from './leader-faults.js';
@@ -14,8 +15,14 @@ import { type CommandResult, type Session, openSession } from './session.js';
 import { type CommandStep, type FaultStep, type Scenario, type Step, type StepResult, isWorkload } from './spec.js';
 import { TypistFiles } from './typist-files.js';
 
-interface Running extends RunningWorkload {
+interface Running {
+  readonly step: CommandStep;
   readonly index: number;
+  readonly node: number;
+  readonly startedAt: SimTime;
+  readonly author: Author;
+  /** Set for a checked workload. */
+  readonly checked: RunningWorkload | undefined;
   readonly firstAt: SimTime;
   readonly session: Session;
 }
@@ -43,6 +50,7 @@ export class ScenarioOperator implements Operator {
   readonly finalReads: FinalReadOrders;
   /** Until the first workload, or until something under `meanwhile` can have disturbed the steps. */
   private isSettingUp: boolean;
+  private readonly workloads: WorkloadRunner;
   private readonly files: TypistFiles;
   private readonly leaderFaults: LeaderFaults;
   private readonly distanceNs: number;
@@ -66,16 +74,18 @@ export class ScenarioOperator implements Operator {
 
   /**
    * `callsBefore`: its calls are numbered from behind that on, for an operator that acts beside another one. `beside`:
-   * whose files and saved outputs it shares.
+   * whose files, saved outputs and workloads it shares.
    */
-  constructor(readonly scenario: Scenario, callsBefore = 0, beside?: ScenarioOperator) {
+  constructor(readonly scenario: Scenario, callsBefore = 0, private readonly beside?: ScenarioOperator) {
     const { lab } = scenario;
     this.files = beside?.files ?? new TypistFiles(scenario.files,
       scenario.lab.sharedFolders !== undefined);
     this.saved = beside?.saved ?? new Map();
     this.engines = beside?.engines ?? new HostEngines(lab);
     this.calls = callsBefore;
-    this.finalReads = new FinalReadOrders(scenario, () => this.stepsEndAt());
+    this.workloads = beside?.workloads ?? new WorkloadRunner(lab);
+    this.finalReads = new FinalReadOrders(scenario, { stepsEndAt: () => this.stepsEndAt(),
+      upcoming: () => [scenario.steps[this.next], this.freeForNextAt()] });
     this.leaderFaults = new LeaderFaults(lab);
     this.endsEarly = callsBefore === 0;
     this.isSettingUp = scenario.steps.some(isWorkload);
@@ -137,6 +147,7 @@ export class ScenarioOperator implements Operator {
     }
     if (record.body.type === 'ReconnectStormSeen') return this.endsEarly ? this.dropAll() : undefined;
     if (record.body.type === 'LeaderReported') return this.hitLeader(node, record);
+    if (this.beside === undefined) this.workloads.observe(node, record);
     this.finalReads.observe(node, record);
     const { call } = record.body as unknown as { call: number };
     const running = this.sessionOfCall.get(call);
@@ -144,11 +155,11 @@ export class ScenarioOperator implements Operator {
     if (isLastAnswer(record)) this.sessionOfCall.delete(call);
     const at = record.at + this.distanceNs;
     this.goOn(running, running.session.answered(record.body, at), at);
-    const { parts, session: { result } } = running;
+    const { checked, session: { result } } = running;
     if (result === undefined) return;
     // A later step may end the clients of a workload, as by the removal of their container.
-    const stdout = parts !== undefined && result.exit !== 0 && joinHistoryParts(parts, true);
-    this.ended(running, stdout === false ? result : { exit: 0, stdout, stderr: '' }, record.at);
+    const stdout = result.exit === 0 ? undefined : checked?.run.historyText(true);
+    this.ended(running, stdout === undefined ? result : { exit: 0, stdout, stderr: '' }, record.at);
   }
 
   windowEnded(until: SimTime): void {
@@ -165,9 +176,10 @@ export class ScenarioOperator implements Operator {
   settlesFrom(): SimTime {
     const { finalReads, leaderFaults } = this;
     if (finalReads.workloads.size === 0 || this.stepsEndAt() === NEVER || leaderFaults.isWaiting) return NEVER;
-    const open = [...this.running.values()].filter(({ step }) => mustEnd(step));
-    if (open.some(({ readAt }) => readAt === undefined)) return NEVER;
-    return endOfSteps(this.scenario, [...this.results, ...open.map((each) => ({ ...each, endedAt: NEVER }))]);
+    const open = [...this.running.values()].filter(({ step }) => mustEnd(step))
+      .map(({ step, checked }) => ({ step, endedAt: NEVER, readAt: checked?.run.readAt ?? NEVER }));
+    if (open.some(({ readAt }) => readAt === NEVER)) return NEVER;
+    return endOfSteps(this.scenario, [...this.results, ...open]);
   }
 
   /** Background commands without an expectation that were still running when the scenario was over. */
@@ -205,10 +217,16 @@ export class ScenarioOperator implements Operator {
   }
 
   private nextStepAt(): SimTime {
+    const at = this.freeForNextAt();
+    return at === NEVER ? at : Math.max(at, this.finalReads.earliestStartOf(this.scenario.steps[this.next]!));
+  }
+
+  /** When the next step could start if no checked workload held it back. */
+  private freeForNextAt(): SimTime {
     const step = this.scenario.steps[this.next];
     if (step === undefined || this.freeAt === NEVER || this.isCutShort) return NEVER;
     for (const { step: each } of this.running.values()) if (awaits(step, each)) return NEVER;
-    return Math.max(step.at ?? 0, this.freeAt, this.finalReads.earliestStartOf(step));
+    return Math.max(step.at ?? 0, this.freeAt);
   }
 
   private meanwhileAt(): SimTime {
@@ -243,10 +261,10 @@ export class ScenarioOperator implements Operator {
     return at;
   }
 
-  private limitOf({ startedAt, orderedAt, calibratedAt, step: { workload } }: Running): SimTime {
+  private limitOf({ startedAt, checked, step: { workload } }: Running): SimTime {
     const { stepLimitNs } = this.scenario;
     if (workload?.finalReadsNs !== undefined) {
-      const since = workload.calibrates && calibratedAt === undefined ? startedAt : orderedAt;
+      const since = workload.calibrates && checked!.run.calibratedAt === undefined ? startedAt : checked!.orderedAt;
       return since === undefined ? NEVER : since + stepLimitNs + workload.finalReadsNs;
     }
     return startedAt + stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
@@ -337,9 +355,17 @@ export class ScenarioOperator implements Operator {
       openSession(line, () => ++this.calls, true, this.engines.profileOf(node).api, this.files.on(node));
     const { workload } = step;
     const session = workload?.test ? new RepeatedTests(workload.test, workload.lastsNs, open) : open();
-    const running: Running = { step, index, node, startedAt: at, firstAt, session };
+    const checked = workload?.finalReadsNs === undefined ? undefined
+      : { step, run: new WorkloadRun(workload.name, node, at) };
+    const mayReset = index < this.scenario.steps.length && step.resets === undefined;
+    const author = { ...(mayReset && { step: `step ${index + 1}` }), index, isLoad: workload !== undefined,
+      startedAt: at };
+    const running: Running = { step, index, node, startedAt: at, firstAt, session, author, checked };
     this.running.set(index, running);
-    if (step.workload?.finalReadsNs !== undefined) this.order(this.finalReads.defer(running));
+    if (checked !== undefined) {
+      this.finalReads.add(checked);
+      for (const order of this.workloads.start(checked.run, workload!.targets ?? [])) this.order(order);
+    }
     this.goOn(running, session.start(at), at);
     if (session.result !== undefined) this.ended(running, session.result, at);
   }
@@ -347,17 +373,17 @@ export class ScenarioOperator implements Operator {
   private goOn(running: Running, calls: ReturnType<Session['start']>, at: SimTime): void {
     calls.forEach(({ call, body, afterNs = 0 }, place) => {
       this.sessionOfCall.set(call, running);
+      this.workloads.sideEffects.claim(call, running.author);
       // Calls that one client makes at one moment arrive one after the other, as over one socket.
       this.order({ node: running.node, at: at + place + afterNs, body });
     });
   }
 
   private ended(running: Running, result: CommandResult, at: SimTime): void {
-    const { step, index, readAt } = running;
+    const { step, index, checked } = running;
     this.running.delete(index);
-    running.calibratedAt ??= at;
-    const { workloads, spentAt, crashes } = this.finalReads;
-    const ofWorkload = workloads.delete(running) && { spentAt: { ...spentAt }, crashes: [...crashes] };
+    running.author.endedAt = at;
+    const ofWorkload = checked && this.endWorkload(checked, at);
     this.finalReads.holdUntil(at + this.distanceNs);
     const isBeside = index >= this.scenario.steps.length;
     const complaints = isBeside && step.expect === undefined ? [] : complaintsAbout(step.expect, result);
@@ -371,12 +397,23 @@ export class ScenarioOperator implements Operator {
     // Whoever gathers goes on behind the last one.
     const gathers = awaits(this.scenario.steps[this.next], step) && this.freeAt < freeAt;
     if (!step.background || gathers) this.freeAt = freeAt;
-    if (!step.background || gathers) this.noteGaps(at + this.distanceNs);
+    // Half of the pause lets a command's change reach the replicas, and the other half is for the reads.
+    if (!step.background || gathers) this.noteGaps(at + this.distanceNs + Math.floor(this.scenario.thinkTimeNs / 2));
     const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
     this.isCutShort ||= failsSetUp;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints,
-      ...(step.workload?.calibrates && { calibratedAt: running.calibratedAt }),
-      ...(readAt !== undefined && { readAt }), ...ofWorkload, ...(failsSetUp && { failsSetUp }) });
+      ...ofWorkload, ...(failsSetUp && { failsSetUp }) });
+  }
+
+  /** Returns what the result of a checked workload has beside its output. */
+  private endWorkload(workload: RunningWorkload, at: SimTime): Partial<StepResult> {
+    const { run, step } = workload;
+    const { workloads, spentAt } = this.finalReads;
+    workloads.delete(workload);
+    run.calibratedAt ??= at;
+    return { spentAt: { ...spentAt }, sideEffects: this.workloads.sideEffects.concerning(run),
+      ...(step.workload!.calibrates && { calibratedAt: run.calibratedAt }),
+      ...(run.readAt !== undefined && { readAt: run.readAt }) };
   }
 
   private report(result: StepResult): void {

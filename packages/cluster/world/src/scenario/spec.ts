@@ -5,6 +5,7 @@ import type { FaultRule } from '@netreel/host';
 import type { LabSpec, Pauses, SimTime } from '@netreel/sim';
 import type { Deployment } from './deployment.js';
 import type { Measure } from './measure.js';
+import type { AuthoredEffect } from '../workloads/side-effect-log.js';
 
 /**
  * What a command's end is compared with. A text is matched as a regular expression when it was written as /…/, else it
@@ -48,6 +49,8 @@ export interface CommandStep extends StepHead {
   readonly withinNs?: number;
   /** Later commands find what it printed, without the newline at its end, where they say `${NAME}`. */
   readonly save?: string;
+  /** The checked workloads that come to their end before it. It must keep the data of all others. */
+  readonly resets?: readonly string[];
   /** One of many of a kind: what it printed is of interest only where it was not as expected. */
   readonly brief?: true;
   /** Set for a ping of `unreachable`, with the names that the step gives. */
@@ -277,8 +280,8 @@ export interface StepResult {
   readonly readAt?: SimTime;
   /** Of a workload that calibrates its clients: when its work began. */
   readonly calibratedAt?: SimTime;
-  /** Of a checked workload: when containers ended that their restart policies started again. */
-  readonly crashes?: readonly SimTime[];
+  /** Of a checked workload in a lab: what commands and faults have done to its servers. */
+  readonly sideEffects?: readonly AuthoredEffect[];
   /** Of a checked workload: when each fault rule with a count had ended, by its id. */
   readonly spentAt?: Readonly<Record<string, SimTime>>;
   /** It is the first that failed before the first workload, and no step has started since. */

@@ -31,7 +31,7 @@ export class TracedOperator extends LabOperator {
     super(planned.lab, planned.files);
   }
 
-  override type(...[node, command, limitNs, end, detachment]: Parameters<LabOperator['type']>): void {
+  override type(...[node, command, author, limitNs, end, detachment]: Parameters<LabOperator['type']>): void {
     const host = this.planned.lab.nodes[node]!.name;
     const call: Call = {
       step: { ...HEAD, kind: 'command', host, command, background: false },
@@ -42,6 +42,7 @@ export class TracedOperator extends LabOperator {
     super.type(
       node,
       command,
+      author,
       limitNs,
       (result) => {
         call.endedAt = this.until;

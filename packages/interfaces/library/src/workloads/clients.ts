@@ -1,14 +1,13 @@
 // The clients of one workload, in the lab or in the test's own process. They stay to the end, and read on order.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type ClientHistory, type HistoryPart, encodeHistory, joinHistoryParts } from '@netreel/checkers';
+import { type ClientHistory, encodeHistory } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
-import { hostInputs } from '@netreel/host/records';
 import { type ClientRuntime, type ClientsPlan, type Reply, finalReadsNsOf, runClients } from '@netreel/load';
-import { NEVER, type Operation, RandomStream, type SimTime, recordOf, startOperation, suspended } from '@netreel/sim';
+import { NEVER, type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { readClientHistory } from '@netreel/views';
-import type { CommandResult } from '@netreel/world';
+import { type CommandResult, WorkloadRun } from '@netreel/world';
 import type { Driver } from '../driver.js';
 import type { OperationCall } from '../workload.js';
 
@@ -34,17 +33,17 @@ export const insideOperation = new AsyncLocalStorage<true>();
 export abstract class Clients {
   /** What they returned when they ended. A text says why that is no history. */
   protected output: ClientHistory | string | undefined;
-  /** How often their final reads have come to an end. */
-  private settlings = 0;
-  private hasCalibrated = false;
   /** Names the leader of their group, if they run in the test. */
   leader: (() => string | undefined) | undefined;
-  private readonly parts: string[] = [];
+  readonly run: WorkloadRun;
 
   constructor(
     protected readonly lab: WorkloadLab,
     readonly plan: ClientsPlan & { readonly link: string },
-  ) {}
+    node?: number,
+  ) {
+    this.run = new WorkloadRun(plan.link, node, lab.driver.operator.soonest);
+  }
 
   /** Resolves when they have worked, and their final reads have settled. */
   abstract start(): Promise<void>;
@@ -55,73 +54,64 @@ export abstract class Clients {
   }
 
   protected get hasSettled(): boolean {
-    return this.settlings > 0;
+    return this.run.settlings > 0;
   }
 
   get isCalibrating(): boolean {
-    return this.plan.calibrates === true && !this.hasCalibrated && !this.hasEnded;
-  }
-
-  get partCount(): number {
-    return this.parts.length;
+    return this.plan.calibrates === true && this.run.calibratedAt === undefined && !this.hasEnded;
   }
 
   /** A text says why there is none. */
   history(): ClientHistory | string {
-    if (typeof this.output === 'object' || this.parts.length === 0) return this.output ?? 'its clients did not end';
-    return readClientHistory(joinHistoryParts(this.parts, this.hasEnded))!;
+    const text = typeof this.output === 'object' ? undefined : this.run.historyText(this.hasEnded);
+    return text === undefined ? (this.output ?? 'its clients did not end') : readClientHistory(text)!;
   }
 
   async settleAgain(): Promise<void> {
     const { driver, limitNs } = this.lab;
-    const settlings = this.settlings;
+    const { settlings } = this.run;
     this.order('settle');
-    await driver.waitUntil(() => this.hasEnded || this.settlings > settlings, finalReadsNsOf(this.plan) + limitNs);
+    await driver.waitUntil(() => this.hasEnded || this.run.settlings > settlings, finalReadsNsOf(this.plan) + limitNs);
   }
 
-  protected receive(part: string): void {
-    this.hasCalibrated = true;
-    if (part === '') return;
-    this.parts.push(part);
-    if ((JSON.parse(part) as HistoryPart).endsFinalReads === true) this.settlings++;
+  protected announce(): void {
+    const { operator } = this.lab.driver;
+    for (const order of operator.workloads.start(this.run, this.plan.targets)) operator.order(order);
   }
 }
 
 export class ClientsInLab extends Clients {
-  private readonly node: number;
   private readonly line: string;
 
   constructor(lab: WorkloadLab, plan: Clients['plan'], from = '') {
-    super(lab, plan);
     const [, host, container] = /^([^/]+)(?:\/([\w.-]+))?$/.exec(from) ?? [];
     if (host === undefined) throw new UserError(EXIT.wrong, 'workload.from: expected HOST or HOST/CONTAINER');
+    super(lab, plan, lab.nodeOf(host));
     const command = `load --clients ${singleQuoted(JSON.stringify(plan))}`;
-    this.node = lab.nodeOf(host);
     this.line = container === undefined ? command : `docker exec ${container} ${command}`;
   }
 
   async start(): Promise<void> {
     const { plan, lab } = this;
-    lab.driver.happenings.receivers.set(plan.link, (part) => this.receive(part));
-    this.order('read');
+    const { node, startedAt } = this.run;
+    this.announce();
     const limitNs = plan.forNs + finalReadsNsOf(plan) + lab.limitNs;
     const ended = ({ exit, stdout, stderr }: CommandResult): void => {
       this.output =
         readClientHistory(stdout) ?? `the workload's clients ended with exit status ${exit} ${stderr}`.trim();
     };
     await lab.driver.ask((operator, end) =>
-      operator.type(this.node, this.line, limitNs, end, { isDone: () => this.hasSettled, ended }),
+      operator.type(node!, this.line, { isLoad: true, startedAt }, limitNs, end, {
+        isDone: () => this.hasSettled,
+        ended,
+      }),
     );
     if (!this.hasSettled) this.output ??= "the workload's clients did not come to their end";
   }
 
   order(order: 'read' | 'settle'): void {
-    const body = recordOf(hostInputs, {
-      type: order === 'read' ? 'FinalReadsDeferred' : 'FinalReadsOrdered',
-      workload: this.plan.link,
-    });
     const { operator } = this.lab.driver;
-    operator.order({ node: this.node, at: operator.soonest, body });
+    operator.order(this.run.order(order, operator.soonest));
   }
 }
 
@@ -141,6 +131,7 @@ export class ClientsInTest extends Clients {
 
   async start(): Promise<void> {
     const { plan, lab } = this;
+    this.announce();
     const seed = new RandomStream(lab.seed, `workload/${plan.name}/${lab.driver.operator.until}`).word();
     await new Promise<void>((resolve, reject) => {
       const ended = (history: ClientHistory): void => {
@@ -174,9 +165,9 @@ export class ClientsInTest extends Clients {
         isOver: () => false,
         awaitOrder: (ns) => awaited(this.awaitOrder(ns)),
         followLeader: (_, leader) => (this.leader = leader),
-        endCalibration: () => this.receive(''),
+        endCalibration: () => this.run.receive('', now()),
         keepInterim: (part) => {
-          this.receive(encodeHistory(part));
+          this.run.receive(encodeHistory(part), now());
           lab.driver.recheck();
           if (this.hasSettled) onSettled();
         },

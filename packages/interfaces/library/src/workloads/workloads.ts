@@ -1,19 +1,12 @@
 // The checked workloads of a lab. The test's calls are to them what the steps are to a scenario's workloads.
 
-import {
-  DATA_TYPES,
-  type DataSource,
-  type WorkloadVerdict,
-  disturbs,
-  judgeWorkload,
-  silentTargetsOf,
-} from '@netreel/checkers';
-import type { Anomaly, CheckName, Group } from '@netreel/checkers';
+import { DATA_TYPES, type DataSource, type WorkloadVerdict, judgeWorkload, silentTargetsOf } from '@netreel/checkers';
+import type { CheckName, Group, SideEffect, Verdict } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
 import { dataSourceOf } from '@netreel/load';
 import { readCheckedWorkload } from '@netreel/scenario';
 import { MILLISECOND, MINUTE, NEVER, SECOND, type SimTime } from '@netreel/sim';
-import type { FaultStep } from '@netreel/world';
+import type { Author, FaultStep } from '@netreel/world';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import type { HistoryOperation } from '../history.js';
 import type { OperationCall, SubscriptionOptions, WorkloadOptions } from '../workload.js';
@@ -31,22 +24,33 @@ export interface WorkloadResult {
   readonly since: SimTime;
   /** As JSON. An anomaly may quote its lines, with their passwords. */
   readonly plan: string;
-  readonly anomaly: Anomaly | undefined;
+  readonly verdict: Verdict;
+  /** Whether that verdict fails the test. */
+  readonly fails: boolean;
   readonly history: readonly HistoryOperation[];
 }
+
+interface Reporter {
+  /** Records a result. Returns the error by which it fails the test, if it does. */
+  report(result: WorkloadResult): Error | undefined;
+}
+
+type Judged = Verdict & Partial<Pick<WorkloadVerdict, 'history' | 'earlyEnds'>>;
 
 interface Workload {
   readonly clients: Clients;
   readonly question: Pick<WorkloadOptions, 'model' | 'total'> & { readonly check: CheckName };
   readonly source: DataSource;
   readonly startedAt: SimTime;
+  /** The name that the test gave it. */
+  readonly name: string;
   /** When it passed its check. */
   passedAt: SimTime;
-  /** Whether a command has run since its last reads. */
-  mayHaveChanged: boolean;
+  /** A command has reset its data, so nothing is read any more. */
+  isOver: boolean;
 }
 
-/** A command or a fault waits no longer than this for the reads before it. It is a scenario's pause between steps. */
+/** A command waits no longer than this for the reads around it. It is a scenario's pause between steps. */
 const READS_MAX_NS = 100 * MILLISECOND;
 /** A failing workload waits so long for the rest of the test, which may still lift a fault. */
 const REPAIR_MAX_NS = 5 * MINUTE;
@@ -59,28 +63,28 @@ export class Workloads {
   private openCalls = 0;
   private followsFault = false;
 
-  constructor(private readonly lab: WorkloadLab) {}
+  constructor(private readonly lab: WorkloadLab & Reporter) {}
 
   private get now(): SimTime {
     return this.lab.driver.operator.until;
   }
 
+  /** Throws if the workload fails its check. */
   async run(options: WorkloadOptions): Promise<WorkloadResult> {
     const workload = this.read(options);
     const { clients, startedAt } = workload;
     this.all.push(workload);
     await clients.start();
     let verdict = this.judge(workload);
-    const isDisturbed = this.lab.driver.happenings.isDisturbedSince(startedAt);
-    if (verdict.anomaly !== undefined && isDisturbed && this.openCalls > 0 && !clients.hasEnded) {
+    if (this.fails(verdict) && this.isDisturbedSince(workload, startedAt) && this.openCalls > 0 && !clients.hasEnded) {
       for (const until = this.now + REPAIR_MAX_NS; this.openCalls > 0 && this.now < until;)
         await this.lab.driver.waitUntil(() => false, SECOND);
       await clients.settleAgain();
       verdict = this.judge(workload);
     }
-    if (verdict.anomaly === undefined) workload.passedAt = this.now;
-    else this.hasFailed = true;
-    return this.resultOf(workload, verdict);
+    const result = this.conclude(workload, verdict);
+    workload.passedAt = this.now;
+    return result;
   }
 
   /** Whether `finish` has anything to do. */
@@ -88,35 +92,59 @@ export class Workloads {
     return this.disturbedLater().length > 0;
   }
 
-  /** Repeats the final reads of the workloads that a fault has followed, and returns the first failure. */
-  async finish(): Promise<WorkloadResult | undefined> {
-    const due = this.disturbedLater();
+  /** Repeats the final reads of the workloads that a fault has followed, and throws the first failure. */
+  async finish(due = this.disturbedLater()): Promise<void> {
     await Promise.all(due.map(({ clients }) => clients.settleAgain()));
     for (const workload of due) {
-      const result = this.resultOf(workload, this.judge(workload));
+      const judged = this.judge(workload);
       // A test may leave its servers broken, once their data has been checked.
-      if (result.anomaly?.kind === 'no final read') this.warn(workload, 'no target answered after the last fault');
-      else if (result.anomaly !== undefined) return result;
+      const isSilent = judged.anomaly?.kind === 'no final read';
+      if (isSilent) this.warn(workload, 'no target answered after the last fault');
+      else this.conclude(workload, judged);
     }
-    return undefined;
   }
 
-  /** Runs a command of the test, between two reads if a fault could be blamed for what it changes. */
-  async aroundCommand<T>(line: string, type: () => Promise<T>): Promise<T> {
-    if (this.all.length === 0 || insideOperation.getStore()) return type();
-    const { happenings } = this.lab.driver;
-    if (disturbs(line)) await this.calibrations();
-    const disturbed = (): Workload[] => this.idle().filter(({ startedAt }) => happenings.isDisturbedSince(startedAt));
+  private conclude(workload: Workload, judged: Judged): WorkloadResult {
+    const result = this.resultOf(workload, judged);
+    const failure = this.lab.report(result);
+    if (failure === undefined) return result;
+    this.hasFailed = true;
+    throw failure;
+  }
+
+  /** Runs a command of the test between two reads, which show what it has changed. */
+  async aroundCommand<T>(resets: readonly string[] | undefined, type: (author: Author) => Promise<T>): Promise<T> {
+    if (insideOperation.getStore()) return type({ isLoad: true, startedAt: 0 });
+    if (resets !== undefined) await this.reset(resets);
     // Reads right after a fault would use up its count of messages.
-    const readers = this.followsFault ? [] : disturbs(line) ? this.idle() : disturbed();
-    if (readers.length > 0) await this.readNow(readers);
-    const command = { line, label: 'a command of the test', from: this.now, until: NEVER };
-    happenings.commands.push(command);
-    const result = await this.during(type()).finally(() => (command.until = this.now));
-    for (const each of this.all) each.mayHaveChanged = true;
-    const witnesses = disturbed();
-    if (witnesses.length > 0) await this.readNow(witnesses);
+    if (!this.followsFault && this.idle().length > 0) await this.readNow();
+    const author: Author = { ...(resets === undefined && { step: 'a command of the test' }), startedAt: this.now };
+    if (this.all.length === 0) return type(author);
+    const result = await this.during(type(author)).finally(() => (author.endedAt = this.now));
+    const effects = this.idle().flatMap((each) =>
+      this.sideEffectsOf(each).filter(({ from }) => from >= author.startedAt),
+    );
+    // As in a scenario, a change gets half of the pause to reach the replicas.
+    if (effects.some(({ kind }) => kind === 'reached')) await this.lab.pass(READS_MAX_NS / 2);
+    if (effects.length > 0) await this.readNow();
     return result;
+  }
+
+  /** Brings the checks of these workloads to their end, and throws for one that fails. */
+  private async reset(names: readonly string[]): Promise<void> {
+    const known = this.all.map(({ name }) => name);
+    if (!Array.isArray(names) || names.some((name: string) => !known.includes(name)))
+      throw new UserError(
+        EXIT.wrong,
+        `resets: expected a list of earlier workloads; there are ${known.join(', ') || 'none'}`,
+      );
+    const named = this.all.filter(({ name, isOver }) => names.includes(name) && !isOver);
+    const isRunning = ({ clients }: Workload): boolean => clients.run.settlings === 0 && !clients.hasEnded;
+    while (named.some(isRunning)) await this.lab.driver.waitUntil(() => !named.some(isRunning), this.lab.limitNs);
+    await this.finish(
+      this.idle(['read', 'subscribe']).filter((each) => named.includes(each) && each.passedAt < this.now),
+    );
+    for (const each of named) each.isOver = true;
   }
 
   get groups(): Group[] {
@@ -135,11 +163,10 @@ export class Workloads {
     return rules;
   }
 
-  /** The calibrations and reads that must precede a fault; undefined if there are none. */
+  /** The calibrations that must precede a fault; undefined if there are none. */
   beforeFault(): Promise<void> | undefined {
     this.followsFault = true;
-    const readers = this.idle().filter(({ mayHaveChanged }) => mayHaveChanged);
-    return readers.length > 0 ? this.readNow(readers).then(() => this.calibrations()) : this.calibrations();
+    return this.calibrations();
   }
 
   private calibrations(): Promise<void> | undefined {
@@ -166,26 +193,29 @@ export class Workloads {
 
   /** Those that have done their work and have a read. After a failure the test has its answer, so there are none. */
   private idle(reads = ['read']): Workload[] {
-    const canRead = ({ plan, partCount }: Clients): boolean =>
-      partCount > 0 && plan.operations.some(({ type }) => reads.includes(type));
-    return this.hasFailed ? [] : this.all.filter(({ clients }) => canRead(clients));
+    const canRead = ({ plan, run }: Clients): boolean =>
+      run.partCount > 0 && plan.operations.some(({ type }) => reads.includes(type));
+    return this.hasFailed ? [] : this.all.filter(({ clients, isOver }) => !isOver && canRead(clients));
+  }
+
+  private sideEffectsOf({ clients }: Workload): SideEffect[] {
+    return this.lab.driver.operator.workloads.sideEffects.concerning(clients.run);
+  }
+
+  private isDisturbedSince(workload: Workload, at: SimTime): boolean {
+    return this.sideEffectsOf(workload).some(({ kind, until }) => kind !== 'reached' && until >= at);
   }
 
   private disturbedLater(): Workload[] {
-    const { happenings } = this.lab.driver;
     return this.idle(['read', 'subscribe']).filter(
-      ({ passedAt }) => passedAt < NEVER && happenings.isDisturbedSince(passedAt),
+      (each) => each.passedAt < NEVER && this.isDisturbedSince(each, each.passedAt),
     );
   }
 
-  private async readNow(readers: readonly Workload[]): Promise<void> {
-    const counts = readers.map(({ clients }) => clients.partCount);
-    for (const each of readers) {
-      each.mayHaveChanged = false;
-      each.clients.order('read');
-    }
-    const haveRead = () =>
-      readers.every(({ clients }, place) => clients.hasEnded || clients.partCount > counts[place]!);
+  private async readNow(): Promise<void> {
+    const readers = this.idle().map(({ clients }) => ({ clients, count: clients.run.partCount }));
+    for (const { clients } of readers) clients.order('read');
+    const haveRead = () => readers.every(({ clients, count }) => clients.hasEnded || clients.run.partCount > count);
     await this.lab.driver.waitUntil(haveRead, READS_MAX_NS);
   }
 
@@ -226,24 +256,31 @@ export class Workloads {
       source: dataSourceOf(plan, from),
       startedAt: this.now,
       passedAt: NEVER,
-      mayHaveChanged: false,
+      name,
+      isOver: false,
     };
   }
 
-  private judge({ clients, question, source }: Workload): Partial<WorkloadVerdict> {
+  private judge(workload: Workload): Judged {
+    const { clients, question, source } = workload;
     const history = clients.history();
-    if (typeof history === 'string') return { anomaly: { kind: 'no history', detail: history, operations: [] } };
-    const { happenings } = this.lab.driver;
-    const { commands, crashes } = happenings;
-    const faults = happenings.faultSpansOf(history);
+    if (typeof history === 'string')
+      return { verdict: 'failed', anomaly: { kind: 'no history', detail: history, operations: [] } };
     const otherWorkloads = this.all.flatMap((other) => {
-      const theirs = other.clients !== clients && other.clients.history();
+      const theirs = other !== workload && other.clients.history();
       return typeof theirs === 'object' ? [{ history: theirs, source: other.source }] : [];
     });
-    return judgeWorkload(history, question, { source, faults, commands, crashes, otherWorkloads });
+    return judgeWorkload(history, question, { source, sideEffects: this.sideEffectsOf(workload), otherWorkloads });
   }
 
-  private resultOf(workload: Workload, { history, anomaly, earlyEnds = [] }: Partial<WorkloadVerdict>): WorkloadResult {
+  private fails(judged: Verdict): boolean {
+    return judged.verdict === 'undecided'
+      ? !judged.isTolerated || this.lab.failsUndecided
+      : judged.verdict === 'failed';
+  }
+
+  private resultOf(workload: Workload, judged: Judged): WorkloadResult {
+    const { history, earlyEnds = [] } = judged;
     const gaps = history ? [...silentTargetsOf(history), ...(DATA_TYPES[history.data].doubtsOf?.(history) ?? [])] : [];
     for (const gap of [...earlyEnds.map((why) => `its data was checked only until ${why}`), ...gaps])
       this.warn(workload, gap);
@@ -251,7 +288,8 @@ export class Workloads {
       check: `${workload.question.check} of ${workload.clients.plan.name}`,
       since: workload.startedAt,
       plan: JSON.stringify(workload.clients.plan),
-      anomaly,
+      verdict: judged,
+      fails: this.fails(judged),
       history: (history?.operations ?? []).map((each) => ({
         ...each,
         start: millisecondsOf(each.start),

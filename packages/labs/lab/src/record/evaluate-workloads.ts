@@ -1,13 +1,13 @@
 // Whether the histories of workloads with operations pass their checks.
 
 import { SECOND } from '@netreel/sim';
-import { type Anomaly, disturbs, evidenceOf, judgeReadBack } from '@netreel/checkers';
+import { type Anomaly, evidenceOf, judgeReadBack } from '@netreel/checkers';
 import { type CaveatGroup, readLoad } from '@netreel/views';
 import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
 import { caveatOf, describeEvidence, faultSpansOf, faultText, gapsOf, idleFaultsOf } from './workload-evidence.js';
-import { workloadVerdictOf } from './workload-verdict.js';
+import { sideEffectsOf, workloadVerdictOf } from './workload-verdict.js';
 
 /** An anomaly is shown with so many faults at most, of those that ended no longer than this before it. */
 const FAULTS_MAX = 6;
@@ -33,7 +33,7 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
       detail: `${anomaly.kind}: ${anomaly.detail}`,
       ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
       ...(at === undefined ? {} : { at }),
-      ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, scenario, results) }),
+      ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, result!, scenario, results) }),
     };
   });
 }
@@ -61,7 +61,7 @@ function checkedWorkloadsOf({ steps, meanwhile = [] }: Scenario, results: readon
     const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
     if (workload === undefined || check === undefined) return [];
     const result = results.find(({ step: each }) => each.kind === 'command' && each.workload?.name === workload.name);
-    return [{ workload, check, result, judged: result && workloadVerdictOf(result, results, steps.length) }];
+    return [{ workload, check, result, judged: result && workloadVerdictOf(result, results) }];
   });
 }
 
@@ -77,7 +77,15 @@ function anomalyWithoutHistory(result: StepResult | undefined): Anomaly | undefi
   return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
 }
 
-function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly StepResult[]): Anomaly {
+function withFaults(
+  anomaly: Anomaly,
+  workload: StepResult,
+  scenario: Scenario,
+  results: readonly StepResult[],
+): Anomaly {
+  const disturbers = new Set(
+    sideEffectsOf(workload, results).flatMap(({ kind, index }) => (kind === 'reached' ? [] : index)),
+  );
   const first = anomaly.operations[0]!.start;
   const last = Math.max(...anomaly.operations.map(({ end }) => end));
   const faults = results
@@ -90,7 +98,7 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
         step.kind === 'command'
         && step.workload === undefined
         && !step.command.startsWith('docker run ')
-        && (index >= scenario.steps.length || disturbs(step.command));
+        && (index >= scenario.steps.length || disturbers.has(index));
       return isFault ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
     })
     .filter(({ from, until }) => from <= last && until >= first - LOOK_BACK_NS)
@@ -98,6 +106,6 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
   // The earliest ones within the anomaly's time matter most: a final read may come long after the loss.
   const surplus = Math.max(0, faults.length - FAULTS_MAX);
   const skipped = Math.min(surplus, faults.filter(({ until }) => until < first).length);
-  const others = anomaly.others?.map((each) => withFaults(each, scenario, results));
+  const others = anomaly.others?.map((each) => withFaults(each, workload, scenario, results));
   return { ...anomaly, faults: faults.slice(skipped, skipped + FAULTS_MAX), ...(others && { others }) };
 }

@@ -51,8 +51,13 @@ export async function measureLater(journal: Journal, run: string, origin: string
 function follows(operator: Operator, window: RecordedWindow): boolean {
   const { from, until } = window[0]!.commit;
   wakeBefore(operator, from);
-  // Release 0.8.0 ordered no reads between steps, and no step's output depends on that order.
-  const orders = operator.take(until).filter(({ body }) => !isRecord(hostInputs, body, 'FinalReadsDeferred'));
+  // Releases differ in the reads between steps and in asking for side effects. No step's output depends on either.
+  const orders = operator
+    .take(until)
+    .filter(
+      ({ body }) =>
+        !isRecord(hostInputs, body, 'FinalReadsDeferred') && !isRecord(hostInputs, body, 'SideEffectsRequested'),
+    );
   const ordered = new Set(orders.map(({ node, at, body }) => keyOf(node, at, body)));
   for (const { commit, node } of window) {
     for (const record of commit.records) {

@@ -2,7 +2,9 @@
 
 import {
   type ClientHistory,
+  type ClientOperation,
   DATA_TYPES,
+  DECLINED,
   type Evidence,
   type Span,
   type WorkloadVerdict,
@@ -83,6 +85,7 @@ export function gapsOf({ history, earlyEnds }: WorkloadVerdict, faults: readonly
 /** The faults during which these workloads ran no operation, apart from those that ended before any began. */
 export function idleFaultsOf(histories: readonly ClientHistory[], results: readonly StepResult[]): string[] {
   const views = histories.map((history) => ({
+    roundNs: history.roundNs,
     beganAt: history.operations[0]?.start ?? Infinity,
     work: history.operations.filter(({ phase }) => phase === undefined),
     faults: faultSpansOf(history, results),
@@ -91,9 +94,17 @@ export function idleFaultsOf(histories: readonly ClientHistory[], results: reado
     .filter(
       (_, place) =>
         views.some(({ faults, beganAt }) => faults[place]!.until >= beganAt)
-        && !views.some(({ faults, work }) => work.some((operation) => overlaps(operation, faults[place]!))),
+        && !views.some(({ faults, work, roundNs }) =>
+          work.some((operation) => meets(operation, faults[place]!, roundNs)),
+        ),
     )
     .map(({ text, from }) => `no client operation ran during this fault: ${text}, at ${formatTime(from)}`);
+}
+
+/** A server is still down after a short kill, so an operation that fails in the next round has met that fault too. */
+function meets(operation: ClientOperation, fault: Span, roundNs: number): boolean {
+  const hasFailed = operation.outcome !== 'ok' && operation.reason !== DECLINED;
+  return overlaps(operation, { from: fault.from, until: fault.until + (hasFailed ? 2 * roundNs : 0) });
 }
 
 export const caveatOf = (detail: string, workloads: readonly string[]): CaveatGroup => ({

@@ -4,49 +4,34 @@ import { type Circumstances, type WorkloadVerdict, judgeWorkload } from '@netree
 import { EXIT, UserError } from '@netreel/errors';
 import { ownModel } from '@netreel/scenario';
 import { readClientHistory } from '@netreel/views';
-import type { CommandStep, StepResult } from '@netreel/world';
-import { faultSpansOf } from './workload-evidence.js';
+import type { AuthoredEffect, CommandStep, StepResult } from '@netreel/world';
 
 /** A run's checks and its caveats both ask, and a checker may take seconds. */
 const verdicts = new WeakMap<StepResult, WorkloadVerdict | undefined>();
 
-/** `firstAddedIndex` is that of the first step under `meanwhile`. Undefined if the workload left no history. */
-export function workloadVerdictOf(
-  result: StepResult,
-  results: readonly StepResult[],
-  firstAddedIndex: number,
-): WorkloadVerdict | undefined {
-  if (!verdicts.has(result)) verdicts.set(result, judge(result, results, firstAddedIndex));
+/** Undefined if the workload left no history. */
+export function workloadVerdictOf(result: StepResult, results: readonly StepResult[]): WorkloadVerdict | undefined {
+  if (!verdicts.has(result)) verdicts.set(result, judge(result, results));
   return verdicts.get(result);
 }
 
-function judge(result: StepResult, results: readonly StepResult[], firstAddedIndex: number) {
+/** A real engine records no side effects, so there every later fault and command counts as a disturbance. */
+export const sideEffectsOf = (result: StepResult, results: readonly StepResult[]): readonly AuthoredEffect[] =>
+  result.sideEffects
+  ?? results
+    .filter(({ step, startedAt }) => startedAt > result.startedAt && (step.kind === 'fault' || step.kind === 'command'))
+    .map(({ index, startedAt, endedAt }) => ({ kind: 'disturbed', index, from: startedAt, until: endedAt }));
+
+function judge(result: StepResult, results: readonly StepResult[]): WorkloadVerdict | undefined {
   const history = readClientHistory(result.stdout);
   const { check, source } = (result.step as CommandStep).workload!;
   if (history === undefined || check === undefined || source === undefined) return undefined;
-  const others = results.flatMap((other) =>
-    other !== result && other.step.kind === 'command' ? [{ ...other, step: other.step }] : [],
-  );
-  const circumstances: Circumstances = {
-    source,
-    faults: faultSpansOf(history, results).map(({ from, until, isBrief }) => ({ from, until: isBrief ? from : until })),
-    crashes: result.crashes ?? [],
-    // A later workload without a check may write, as a command does.
-    commands: others
-      .filter(
-        ({ step: { workload }, startedAt }) =>
-          !workload || (!workload.check && startedAt > (result.readAt ?? Infinity)),
-      )
-      .map(({ step, index, startedAt, endedAt }) => {
-        const isInjected = index >= firstAddedIndex;
-        const label = isInjected ? 'a command under meanwhile' : `step ${index + 1}`;
-        return { line: step.command, label, isInjected, from: startedAt, until: endedAt };
-      }),
-    otherWorkloads: others.flatMap(({ step: { workload }, stdout }) => {
-      const theirs = readClientHistory(stdout);
-      return theirs && workload?.source ? [{ history: theirs, source: workload.source }] : [];
-    }),
-  };
+  const otherWorkloads = results.flatMap((other) => {
+    const theirs = other !== result && other.step.kind === 'command' ? other.step.workload?.source : undefined;
+    const theirHistory = theirs && readClientHistory(other.stdout);
+    return theirs && theirHistory ? [{ history: theirHistory, source: theirs }] : [];
+  });
+  const circumstances: Circumstances = { source, sideEffects: sideEffectsOf(result, results), otherWorkloads };
   const { name, model, total } = check;
   if (model === undefined) return judgeWorkload(history, { check: name, total }, circumstances);
   const loaded = ownModel(model);

@@ -10,7 +10,10 @@ import type { AnswerPattern, ValuePlace } from '../http/plan.js';
 import type { ClientsPlan, OperationPlan } from './plan.js';
 
 /** What a transport returns. */
-export type Reply = Answer | NoAnswer;
+export type Reply = (Answer | NoAnswer) & {
+  /** Of a client program: it has sent bytes to a server, or has tried to and got nothing anywhere. */
+  readonly contact?: 'made' | 'failed';
+};
 
 export interface Answer {
   /** The HTTP or exit status. For a function, 0 if it returned and 1 if it threw. */

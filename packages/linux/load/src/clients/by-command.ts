@@ -6,6 +6,7 @@ import type { Operation, SimTime } from '@netreel/sim';
 import { LATE } from '../reasons.js';
 import { ANSWER_LENGTH_MAX, type Reply, TOO_LONG } from './answer.js';
 import { Awaited } from './awaited.js';
+import { Contact } from './contact.js';
 
 /** A line that needs nothing of a shell runs without one, since some images have none. A text says why it cannot. */
 export function spawnLine(sys: Sys, line: string, secrets: readonly string[], options: RunOptions): Child | string {
@@ -25,8 +26,10 @@ export function* byCommand(sys: Sys, line: string, until: SimTime, secrets: read
       if (output[stream].length <= ANSWER_LENGTH_MAX) output[stream] += text;
     };
   const ended = new Awaited<true>();
+  const contact = new Contact();
   const child = spawnLine(sys, line, secrets, {
     input: '',
+    tracer: contact,
     stdout: sink('text'),
     stderr: sink('errorText'),
     ended: () => ended.resolve(true),
@@ -34,9 +37,9 @@ export function* byCommand(sys: Sys, line: string, until: SimTime, secrets: read
   if (typeof child === 'string') return { reason: child, wasSent: false };
   if ((yield* ended.wait(sys, until)) === undefined) {
     sys.kill(-child.pid, 'SIGKILL');
-    return { reason: LATE, wasSent: true };
+    return contact.addTo({ reason: LATE, wasSent: true });
   }
   const status = yield* child.wait();
-  if (child.endedBy !== undefined) return { reason: `Ended by ${child.endedBy}`, wasSent: true };
-  return output.text.length > ANSWER_LENGTH_MAX ? TOO_LONG : { status, ...output };
+  if (child.endedBy !== undefined) return contact.addTo({ reason: `Ended by ${child.endedBy}`, wasSent: true });
+  return output.text.length > ANSWER_LENGTH_MAX ? TOO_LONG : contact.addTo({ status, ...output });
 }

@@ -65,7 +65,9 @@ class Ending {
   *awaitLastStep(scenario: ScenarioLink): Operation<void> {
     const { workers } = this;
     const { finalReads } = workers;
-    yield* awaitHealing(this.runtime);
+    yield* awaitHealing(this.runtime, function* () {
+      if ((yield* scenario.awaitOrder(RETRY_NS)) === 'read') yield* finalReads?.readAgain?.() ?? [];
+    });
     if (scenario.isOver()) return;
     const idle = workers.insistOnChange && (yield* workers.insistOnChange(scenario.isOver));
     const unfinished = idle ?? (finalReads && (yield* finalReads.readInterim(scenario.isOver)));
@@ -111,9 +113,9 @@ class Ending {
 }
 
 /** A final read during a fault could miss what the fault's end destroys. */
-function* awaitHealing(runtime: ClientRuntime): Operation<void> {
+function* awaitHealing(runtime: ClientRuntime, pause = () => runtime.sleep(RETRY_NS)): Operation<void> {
   const limit = runtime.trueNow() + HEALING_MAX_NS;
   while (runtime.faultEnds().some((end) => end <= limit) && runtime.trueNow() <= limit) {
-    yield* runtime.sleep(RETRY_NS);
+    yield* pause();
   }
 }

@@ -21,6 +21,8 @@ import { listenByCommand, listenByHttp } from './subscriptions/listen.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
 export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<ClientHistory> {
+  // The history has what the clients do, so it is no side effect of their command.
+  sys.tracer = undefined;
   const recorder = new Recorder(plan);
   const { exchanges } = recorder;
   reportIgnored(sys, plan);

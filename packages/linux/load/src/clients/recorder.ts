@@ -1,7 +1,7 @@
 // Carries out single operations, and keeps the history.
 
 import type { Operation } from '@netreel/sim';
-import { completionOf } from './answer.js';
+import { type Completion, type Reply, completionOf } from './answer.js';
 import {
   type CalibrationResult,
   type ClientHistory,
@@ -13,7 +13,7 @@ import {
 } from '@netreel/checkers';
 import type { LastReads } from './ending.js';
 import { Exchanges } from './exchanges.js';
-import { type ClientsPlan, FINAL_READ } from './plan.js';
+import { type ClientsPlan, FINAL_READ, type OperationPlan } from './plan.js';
 import type { Call, ClientRuntime } from './runtime.js';
 
 /** One record of the run has to hold the history. */
@@ -32,6 +32,8 @@ export class Recorder {
   private storedLength = 0;
   private wholeLength = 0;
   private invoked = 0;
+  /** The types of operation of which one has reached a server. */
+  private readonly networked = new Set<string>();
   private handedOver = 0;
 
   constructor(
@@ -79,11 +81,28 @@ export class Recorder {
     const reply = yield* runtime.send(operation, call, runtime.now() + plan.timeoutNs);
     const times = { client, ...invocation, start, end: runtime.trueNow() };
     if ('outcome' in reply) return { ...times, ...reply };
-    const completion = completionOf(reply, { ...operation, type: invocation.type }, plan);
+    const completion = this.byContact(
+      completionOf(reply, { ...operation, type: invocation.type }, plan),
+      reply,
+      operation,
+    );
     exchanges.note(operation, call, reply, completion);
     const oddExchange = exchanges.ifOdd(operation, call, reply, completion);
     const isLocal = operation.type === FINAL_READ || ('isLocal' in reply && reply.isLocal);
     return { ...times, ...completion, ...(isLocal && { isLocal }), ...(oddExchange && { oddExchange }) };
+  }
+
+  /**
+   * An operation of which nothing reached a server has failed, whatever its client printed. A success stands if the
+   * client may have answered by itself: a session from its memory, or a command that has never needed a server.
+   */
+  private byContact(completion: Completion, { contact }: Reply, { type, transport }: OperationPlan): Completion {
+    if (contact === 'made') this.networked.add(type);
+    const { outcome, reason = 'Nothing reached a server' } = completion;
+    const isFalseSuccess = outcome === 'ok' && transport.kind === 'command' && this.networked.has(type);
+    return contact === 'failed' && (outcome === 'unknown' || isFalseSuccess)
+      ? { outcome: 'failed', reason }
+      : completion;
   }
 
   record(operation: ClientOperation): void {

@@ -14,6 +14,7 @@ import {
 } from '../answer.js';
 import { Awaited } from '../awaited.js';
 import { spawnLine } from '../by-command.js';
+import { Contact } from '../contact.js';
 import type { ClientProgram } from '../plan.js';
 import { type Dialect, MARK_PLACEHOLDER, dialectOf } from './dialects.js';
 import type { Session } from './session.js';
@@ -26,6 +27,7 @@ export class ProgramSession implements Session {
   private changed = new Awaited<true>();
   private linesSent = 0;
   private hasEnded = false;
+  private readonly contact = new Contact();
   private readonly child: ReturnType<typeof spawnLine>;
 
   /** A text says why the program takes no lines. */
@@ -58,6 +60,7 @@ export class ProgramSession implements Session {
     };
     this.child = spawnLine(sys, command, secrets, {
       stdin: this.stdin,
+      tracer: this.contact,
       stdout: sink('text'),
       stderr: sink('errorText'),
       ended: () => {
@@ -67,8 +70,9 @@ export class ProgramSession implements Session {
     });
   }
 
-  ask(line: string, until: SimTime): Operation<Reply> {
-    return this.exchange(this.dialect.complete?.(line.trim()) ?? line.trim(), until);
+  *ask(line: string, until: SimTime): Operation<Reply> {
+    this.contact.forget();
+    return this.contact.addTo(yield* this.exchange(this.dialect.complete?.(line.trim()) ?? line.trim(), until));
   }
 
   *validate(until: SimTime): Operation<void> {

@@ -1,0 +1,59 @@
+// Gives a workload its verdict, from its history and the side effects that the lab has recorded beside it.
+
+import { isAnsweredRead } from '../anomaly.js';
+import { DATA_TYPES } from '../data-types/all.js';
+import { type Span, workEndOf } from '../evidence.js';
+import type { ClientHistory } from '../history.js';
+import { type HistoryQuestion, judgeClientHistory, verdictOf } from '../judge.js';
+import { findSlip } from '../slips.js';
+import { PASSED, type Verdict, failed, undecided } from '../verdict.js';
+import { type Circumstances, disturbancesIn, isCalm } from './circumstances.js';
+import { Epochs, type JudgedEpochs, endedClients } from './epochs.js';
+import { askForIntent, excuseOfSilence } from './excuses.js';
+import { followsWork } from './key-history.js';
+
+export type WorkloadVerdict = Verdict & Omit<JudgedEpochs, 'result'>;
+
+export function judgeWorkload(
+  recorded: ClientHistory,
+  question: HistoryQuestion,
+  circumstances: Circumstances,
+): WorkloadVerdict {
+  const { sideEffects, source } = circumstances;
+  const { history, earlyEnds, result } = recorded.operations.some((each) => followsWork(each) && isAnsweredRead(each))
+    ? new Epochs(recorded, question, circumstances).judge()
+    : { history: recorded, earlyEnds: [], result: judgeWhole(recorded, question, circumstances) };
+  const conditions = { isCalm: (span: Span) => isCalm(span, sideEffects), recoverNs: source.recoverNs };
+  const slip = findSlip(history, question, result, conditions);
+  return { ...(slip ?? withHintOfReset(result, history, circumstances)), history, earlyEnds };
+}
+
+/** For data that cannot be read between the steps, such as a queue, or that no read has shown after the work. */
+function judgeWhole(history: ClientHistory, question: HistoryQuestion, { sideEffects }: Circumstances): Verdict {
+  const judge = (each: ClientHistory): Verdict => verdictOf(judgeClientHistory(each, question));
+  const result = DATA_TYPES[history.data].weigh?.(history, judge, sideEffects) ?? judge(history);
+  const { name, isInterrupted } = history;
+  if (result.verdict === 'passed') return isInterrupted ? endedClients(name) : PASSED;
+  if (result.verdict === 'undecided') return result;
+  const { anomaly } = result;
+  const afterWork = { from: workEndOf(history), until: Infinity };
+  const eraser = sideEffects.find(({ kind, step, from }) => kind === 'erased' && step && from >= afterWork.from)?.step;
+  const silence = isInterrupted ? endedClients(name) : excuseOfSilence(name, afterWork, sideEffects);
+  const reason = anomaly.kind === 'no final read' ? silence?.reason : eraser && `${eraser} removed a volume`;
+  if (reason === undefined) return result;
+  const remedy = isInterrupted ? endedClients(name).remedy : askForIntent(name);
+  return undecided(anomaly, { reason, remedy, isTolerated: false });
+}
+
+/** A step's change may show later than the read that follows it, and no read follows it where reads take values. */
+function withHintOfReset(result: Verdict, history: ClientHistory, { sideEffects }: Circumstances): Verdict {
+  const wrong = result.anomaly?.operations.find(({ isWrong }) => isWrong);
+  if (result.verdict !== 'failed' || wrong === undefined) return result;
+  const span = { from: workEndOf(history), until: wrong.end };
+  const step = sideEffects.find(
+    (each) => each.kind === 'reached' && each.from >= span.from && each.from <= span.until,
+  )?.step;
+  if (step === undefined || disturbancesIn(span, sideEffects).length > 0) return result;
+  const hint = `If ${step} is meant to change the data, give it \`resets: [${history.name}]\``;
+  return failed({ ...result.anomaly, detail: `${result.anomaly.detail}. ${hint}` });
+}

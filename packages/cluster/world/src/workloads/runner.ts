@@ -1,0 +1,73 @@
+// Runs the checked workloads of a scenario or a test: starts them, orders their reads, and collects what their judge
+// needs. Its user decides when.
+
+import { type HistoryPart, joinHistoryParts } from '@netreel/checkers';
+import { hostEvents, hostInputs } from '@netreel/host/records';
+import { type HistoryRecord, type LabSpec, type SimTime, isRecord, recordOf } from '@netreel/sim';
+import type { Order } from '../operator.js';
+import { SideEffectLog } from './side-effect-log.js';
+
+/** One checked workload, from its start to its last read. */
+export class WorkloadRun {
+  calibratedAt: SimTime | undefined = undefined;
+  /** When it first handed over its history, after its work. */
+  readAt: SimTime | undefined = undefined;
+  /** How often its final reads have come to an end while its clients stayed. */
+  settlings = 0;
+  private readonly parts: string[] = [];
+
+  /** `link` is its name in records. `node` is undefined if its clients are the functions of a test. */
+  constructor(
+    readonly link: string,
+    readonly node: number | undefined,
+    readonly startedAt: SimTime,
+  ) {}
+
+  get partCount(): number {
+    return this.parts.length;
+  }
+
+  /** Takes the next part of its history. An empty one ends its calibration. */
+  receive(part: string, at: SimTime): void {
+    this.calibratedAt ??= at;
+    if (part === '') return;
+    this.readAt ??= at;
+    this.parts.push(part);
+    if ((JSON.parse(part) as HistoryPart).endsFinalReads === true) this.settlings++;
+  }
+
+  /** What its clients have handed over, as they would print it. Undefined before the first part. */
+  historyText(isInterrupted: boolean): string | undefined {
+    return this.parts.length === 0 ? undefined : joinHistoryParts(this.parts, isInterrupted);
+  }
+
+  /** `read` asks for reads between two steps, and `settle` for the final ones. */
+  order(order: 'read' | 'settle', at: SimTime): Order {
+    const type = order === 'read' ? 'FinalReadsDeferred' : 'FinalReadsOrdered';
+    return { node: this.node!, at, body: recordOf(hostInputs, { type, workload: this.link }) };
+  }
+}
+
+export class WorkloadRunner {
+  private readonly runs = new Map<string, WorkloadRun>();
+
+  constructor(
+    private readonly lab: LabSpec,
+    readonly sideEffects = new SideEffectLog(lab),
+  ) {}
+
+  /** The orders that go before the command of its clients. */
+  start(run: WorkloadRun, targets: readonly string[]): Order[] {
+    const { startedAt: at } = run;
+    this.runs.set(run.link, run);
+    const body = recordOf(hostInputs, { type: 'SideEffectsRequested', targets });
+    const requests = this.lab.nodes.flatMap(({ kind }, node) => (kind === 'overlay' ? [] : { node, at, body }));
+    return run.node === undefined ? requests : [...requests, run.order('read', at)];
+  }
+
+  observe(node: number, record: HistoryRecord): void {
+    const { body, at } = record;
+    if (isRecord(hostEvents, body, 'InterimHistoryKept')) this.runs.get(body.workload)?.receive(body.history, at);
+    else this.sideEffects.observe(node, record);
+  }
+}
