@@ -1,6 +1,7 @@
 // Finds the recorded cause of an anomaly after the clients' work. Two consecutive reads of a replica enclose a change
 // of its data, and only a side effect between them can have made it.
 
+import { firstReadOf } from '../anomaly.js';
 import type { Span } from '../evidence.js';
 import type { ClientOperation } from '../history.js';
 import { canonical, itemsOf } from '../models.js';
@@ -41,7 +42,13 @@ export function excuseOfChange(
     return { reason: `${reason} before a read had shown what a fault had left`, remedy, isTolerated: true };
   }
   if (writer !== undefined) {
-    if (disturbances.length === 0) return { reason: `${writer} changed the data` };
+    if (disturbances.length === 0 && !mayBeRollback(key, after)) return { reason: `${writer} changed the data` };
+    if (disturbances.length === 0)
+      return {
+        reason: `${writer} reached a server, and may have deleted just those values`,
+        remedy,
+        isTolerated: true,
+      };
     // Between two workloads such a step is usually a reset, and after the last one a test of durability.
     const reason = `${writer} reached a server's data, and a server was also stopped or disturbed`;
     return { reason, remedy, isTolerated: until < Infinity };
@@ -74,6 +81,12 @@ const writesOf = ({ work }: KeyHistory): ClientOperation[] =>
 function showsOwnData(key: KeyHistory, read: ClientOperation): boolean {
   const shown = new Set(itemsOf(read.result));
   return !isEmpty(read) && writesOf(key).some(({ value }) => value === undefined || shown.has(canonical(value)));
+}
+
+/** Whether a rejected read has a part of what the clients wrote and nothing else, as after a faulty compaction. */
+function mayBeRollback(key: KeyHistory, read: ClientOperation): boolean {
+  const known = [firstReadOf(key.work)?.result, ...key.work.map(({ value }) => value)].map(canonical);
+  return !isEmpty(read) && (key.lags(read) || known.includes(canonical(read.result)));
 }
 
 /** A key expires as a whole, or its values do, the oldest first. Either reaches every replica. */
