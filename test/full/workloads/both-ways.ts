@@ -1,10 +1,15 @@
-// Runs the same steps as a scenario and through the library. A verdict is the detail of the first failure.
+// Runs the same steps as a scenario and through the library. A verdict is the detail of the first failure, and
+// begins with `? ` if that is undecided.
 
 import { evaluateSteps, runEmbedded } from '@netreel/lab';
 import { type HeldFault, startLab } from '@netreel/library';
 import { readScenario } from '@netreel/scenario';
 
 export const PASSES = 'passes';
+/** Undecided, and the run passes all the same. */
+export const TOLERATED = 'tolerated';
+
+const UNDECIDED = 'undecided, since';
 
 export const setUp = (isDurable) =>
   [
@@ -18,8 +23,10 @@ export async function verdictOfScenario(steps, defaults = 3) {
   const placed = steps.map((step) => (step.workload ? { workload: { ...step.workload, from: 'box' } } : step));
   const scenario = readScenario('lab.yaml', JSON.stringify({ defaults, hosts: 1, steps: placed }));
   const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
-  const failure = evaluateSteps(scenario, results, ending).find(({ held }) => !held);
-  return failure?.detail ?? PASSES;
+  const checks = evaluateSteps(scenario, results, ending);
+  const failure = checks.find(({ held }) => !held);
+  if (failure === undefined) return checks.some(({ undecided }) => undecided) ? TOLERATED : PASSES;
+  return `${failure.undecided ? '? ' : ''}${failure.detail}`;
 }
 
 export async function verdictOfTest(steps, defaults = 3) {
@@ -28,6 +35,7 @@ export async function verdictOfTest(steps, defaults = 3) {
   const faults: HeldFault[] = [];
   const errors: Error[] = [];
   const note = (error) => errors.push(error);
+  const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
   for (const step of steps) {
     if (step.workload)
       workloads.push(
@@ -35,9 +43,14 @@ export async function verdictOfTest(steps, defaults = 3) {
       );
     else if (step.fault) faults.push(await lab.fault(step.fault));
     else if (step.lift) await faults.pop()!.lift();
-    else await (step.wait ? lab.wait(step.wait) : lab.host('host1').run(step.host1));
+    else
+      await (step.wait ? lab.wait(step.wait) : lab.host('host1').run(step.host1, { resets: step.resets }).catch(note));
   }
   await Promise.all(workloads);
   await lab.end().catch(note);
-  return errors[0]?.message.replace(/^.*?: /, '') ?? PASSES;
+  const warnings = warn.mock.calls.join();
+  warn.mockRestore();
+  const message = errors[0]?.message.replace(/^.*?: /, '');
+  if (message === undefined) return warnings.includes(UNDECIDED) ? TOLERATED : PASSES;
+  return `${message.includes(UNDECIDED) ? '? ' : ''}${message}`;
 }

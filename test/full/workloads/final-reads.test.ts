@@ -30,6 +30,7 @@ async function verdictOf(...steps: object[]) {
     failures: checks.filter(({ held }) => !held).map(({ name, detail }) => `${name}: ${detail.split(':')[0]}`),
     caveats: workloadCaveats(scenario, results, true).map(({ detail }) => detail.replace(/[\d.]+s\b/, 'T')),
     evidence: checks.at(-1)!.evidence,
+    doubt: checks.at(-1)!.undecided?.reason,
   };
 }
 
@@ -68,6 +69,21 @@ it.each([
     failures: LOST,
     caveats: ['no client operation ran during this fault: container db killed, restored at the end, at T'],
   });
+});
+
+it('a short kill has met the operations that fail while its server starts', async () => {
+  const slow = {
+    host1: 'docker run -d --name slow --network net redis:7 sh -c "[ -f up ] && sleep 2; touch up; exec redis-server"',
+  };
+  const keys = {
+    for: '5s',
+    rate: '2/s',
+    check: 'liveness',
+    add: 'redis-cli -h slow sadd s $value',
+    read: 'redis-cli -h slow smembers s',
+  };
+  const kill = { fault: { kill: 'slow', for: '1ms', restore: true } };
+  expect(await verdictOf(slow, workload(keys), { wait: '1s' }, kill)).toMatchObject({ failures: [], caveats: [] });
 });
 
 it('a copy that goes on changing has not settled', async () => {
@@ -114,12 +130,23 @@ describe('after the work', () => {
   const interim = (why: string) => `the final reads came at T, before the last steps, since ${why}`;
 
   it.each([
-    [{ host1: 'docker rm -f box' }, 'its clients were ended'],
-    [{ host1: 'docker rm -f db' }, 'no target answered any more'],
-    [{ fault: { 'power-loss': 'host1', 'for': '1s' } }, 'its clients were ended'],
-  ])('%j leaves the earlier reads, and a caveat', async (step, why) => {
-    const { failures, caveats } = await verdictOf(workload(), { wait: '5s' }, step);
-    expect([failures, caveats[0]]).toEqual([[], interim(why)]);
+    [{ host1: 'docker rm -f box' }, 'the clients were ended before their final reads had settled'],
+    [{ fault: { 'power-loss': 'host1', 'for': '1s' } }, 'the clients were ended before their final reads had settled'],
+    [{ host1: 'docker stop db' }, 'the servers fell silent after step 6'],
+    [{ host1: 'docker network disconnect net db' }, 'the servers fell silent after step 6'],
+  ])('%j leaves the check undecided', async (step, doubt) => {
+    expect(await verdictOf(workload(), { wait: '5s' }, step)).toMatchObject({ failures: [], doubt });
+  });
+
+  it('the removal of the server leaves the earlier reads, and a caveat', async () => {
+    const { failures, caveats } = await verdictOf(workload(), { wait: '5s' }, { host1: 'docker rm -f db' });
+    expect([failures, caveats]).toEqual([[], [interim('step 6 removed the servers')]]);
+  });
+
+  it('a server that ends by itself after a harmless step fails', async () => {
+    const ends = { host1: "docker exec -d box sh -c 'sleep 9; redis-cli -h db shutdown'" };
+    const { failures } = await verdictOf(ends, workload(), { wait: '5s' }, { host1: 'docker exec db redis-cli ping' });
+    expect(failures).toEqual(['no-lost-writes of w: no final read']);
   });
 
   it('those reads still show a loss', async () => {

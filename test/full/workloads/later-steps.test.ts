@@ -2,7 +2,7 @@
 
 import { startLab } from '@netreel/library';
 import { temporaryFolder } from '../../support/command.js';
-import { PASSES, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js';
+import { PASSES, TOLERATED, setUp, verdictOfScenario, verdictOfTest } from './both-ways.js';
 
 const home = temporaryFolder();
 beforeAll(() => {
@@ -17,7 +17,12 @@ const counter = workload({ increment: `${CLI} incr s`, read: `${CLI} get s` });
 const wait = (seconds) => ({ wait: `${seconds}s` });
 const redis = (words) => ({ host1: `docker exec db redis-cli ${words}` });
 const CRASH = [{ fault: { kill: 'db', for: '1s', restore: true } }, wait(3)];
-const HICCUP = { fault: { delay: '1ms', container: 'db', for: '1s' } };
+const HICCUP = { fault: { freeze: 'db', for: '100ms' } };
+const DELAY = { fault: { delay: '1ms', container: 'db', for: '1m' } };
+const meant = (step) => ({ ...step, resets: ['w'] });
+const harmless = (step) => ({ ...step, resets: [] });
+const queue = workload({ enqueue: `${CLI} rpush q $value`, dequeue: `${CLI} lpop q` });
+const FLUSH_AND_RESTART = { host1: 'docker exec db redis-cli flushall && docker restart db' };
 const inBackground = (line) => ({ host1: `docker exec -d box sh -c '${line}'` });
 
 /** Values show only when they have been moved, every 4 s. */
@@ -39,14 +44,17 @@ const GROUP = {
 const CASES: [string, object[], ...string[]][] = [
   ['a clean-up', [set(), wait(4), redis('flushall')], PASSES],
   ['a step that adds a value', [set(), wait(4), redis('sadd s1 999')], PASSES],
-  ['a step that overwrites a register', [register(), wait(4), redis('set s 1')], PASSES],
-  ['a step that lowers a counter', [counter, wait(4), redis('decr s')], PASSES],
+  ['a step that overwrites a register', [register(), wait(4), redis('set s 999')], PASSES],
+  ['a step that writes an earlier value', [register(), wait(4), redis('set s 1')], TOLERATED],
+  ['a step that lowers a counter', [counter, wait(4), redis('decr s')], TOLERATED],
   [
     'a new volume',
     [set(), wait(4), { host1: `docker rm -f db && docker volume rm data && ${setUp(true)[1]!.host1}` }],
     PASSES,
   ],
-  ['a key that expires', [register('ex 5')], PASSES],
+  ['a key that expires', [register('ex 5')], TOLERATED],
+  ['a key that expires under a delay', [register('ex 5'), DELAY], TOLERATED],
+  ['a clean-up under a delay', [set(), DELAY, wait(4), redis('flushall')], PASSES],
   ['a key that vanishes after a fault', [register('ex 5'), HICCUP], 'not linearizable'],
   ['a counter that falls by itself', [inBackground(`sleep 7; ${CLI} decr s`), counter], LOST],
   ['a crash', [set(), wait(20), ...CRASH], PASSES, LOST],
@@ -57,7 +65,14 @@ const CASES: [string, object[], ...string[]][] = [
   ['a clean-up, then a crash', [set(), wait(4), redis('flushall'), ...CRASH], PASSES, PASSES],
   ['a new value, then a crash', [set(), wait(4), redis('sadd s1 999'), ...CRASH], PASSES, LOST],
   ['one key deleted, then a crash', [set({ keys: 2 }), wait(4), redis('del s1'), ...CRASH], PASSES, LOST],
-  ['a fault, then one value deleted', [set(), HICCUP, wait(4), redis('srem s1 1')], PASSES],
+  ['a fault, then one value deleted', [set(), HICCUP, wait(4), redis('srem s1 1')], TOLERATED],
+  ['one value deleted on purpose', [set(), wait(4), meant(redis('srem s1 1'))], PASSES],
+  ['a step that must keep the data', [set(), wait(4), harmless(redis('flushall'))], LOST],
+  ['a reset that does not wait for the work', [set(), meant(redis('flushall'))], PASSES],
+  ['a crash, then a reset', [set(), wait(1), ...CRASH, meant(redis('flushall'))], PASSES, LOST],
+  ['a crash, then a purge', [queue, wait(3), ...CRASH, meant(redis('del q'))], PASSES, 'lost message'],
+  ['a clean-up with a restart', [set(), wait(20), FLUSH_AND_RESTART], `? ${LOST}`],
+  ['the same between two workloads', [set(), wait(20), FLUSH_AND_RESTART, set({ name: 'next' })], TOLERATED],
   [
     'a late rollback during a long step',
     [inBackground(`sleep 8; ${CLI} srem s1 9`), set(), HICCUP, wait(4), { host1: 'sleep 8' }],
@@ -65,8 +80,9 @@ const CASES: [string, object[], ...string[]][] = [
   ],
   ['a crash between two workloads', [set(), wait(20), ...CRASH, set({ name: 'next' })], PASSES, LOST],
   ['a clean-up between two workloads', [set(), wait(20), redis('flushall'), set({ name: 'next' })], PASSES],
-  ['clients that end while they settle', [set(), wait(4), ...CRASH, { host1: 'docker rm -f box' }], PASSES, LOST],
-  ['a crash, then the removal of all', [set(), wait(20), ...CRASH, { host1: 'docker rm -f box db' }], PASSES, LOST],
+  ['clients that end while they settle', [set(), wait(4), ...CRASH, { host1: 'docker rm -f box' }], TOLERATED, LOST],
+  ['a crash, then the removal of all', [set(), wait(20), ...CRASH, { host1: 'docker rm -f box db' }], TOLERATED, LOST],
+  ['a removal of all that was meant', [set(), wait(4), meant({ host1: 'docker rm -f box db' })], PASSES],
   [
     'a crash of the leader',
     [set(GROUP), wait(1), { fault: { kill: 'store:leader', for: '1s', restore: true } }],

@@ -121,7 +121,7 @@ describe("the scenario's author", () => {
     for (const defaults of needsCalibration ? [4] : [3, 4]) {
       const verdict = await verdictWith(keys, defaults);
       expect(verdict).toMatch(
-        /^(the scenario does not work even alone|doubtful ack|unreadable answer|nothing succeeded)/,
+        /^(the scenario does not work even alone|\? doubtful ack|unreadable answer|nothing succeeded)/,
       );
       expect(verdict).toMatch(/Sent `.+`, got `.*`, and took it for /);
       expect(verdict).toContain(shows);

@@ -12,10 +12,11 @@ async function verdictsOf(...steps: readonly object[]): Promise<Record<string, s
   return Object.fromEntries(
     evaluateSteps(scenario, results, ending)
       .filter(({ name }) => !name.startsWith('step '))
-      .map(({ name: check, held, detail, evidence }) => {
+      .map(({ name: check, held, detail, evidence, undecided }) => {
         const name = check.replace(/^.* of /, '');
         const own = caveats.filter(({ subjects }) => subjects.includes(`workload ${name}`));
-        return [name, [held ? `✓ ${evidence!.text}` : `✗ ${detail}`, ...own.map((each) => each.detail)].join('\n')];
+        const verdict = undecided ? `? ${detail}\n${undecided.reason}` : held ? `✓ ${evidence!.text}` : `✗ ${detail}`;
+        return [name, [verdict, ...own.map((each) => each.detail)].join('\n')];
       }),
   );
 }
@@ -104,7 +105,7 @@ describe('a queue', () => {
       peeked: like(/^✗ not settled: dequeue returned 1 20 times in the final drain/),
       marked: like(/^✗ unreadable answer: dequeue returned "\(nil\)"/),
       partial: like(/^✓ .* on db for \d+s\ngone did not answer the final reads/),
-      blind: like(/^✓ .*\n1 acknowledged message never came out, and may be lost or taken by 1 dequeue/),
+      blind: like(/^\? lost message: 1 of .*\n1 dequeue with an unknown outcome may have taken them/),
       late: like(/^✓ [^\n]*$/),
       endless: like(/^✗ not settled: the queue did not stay empty/),
     });

@@ -37,7 +37,7 @@ export const SLIPS: Record<string, { keys: object; shows: string; needsCalibrati
   'numbered rows': { keys: { ...set, read: `${CLI} --no-raw smembers s` }, shows: '1) "1' },
   'an error in other words': { keys: { ...set, add: 'echo "$value: Tabelle fehlt"' }, shows: 'Tabelle fehlt' },
   'an error that only a fault brings': {
-    keys: { ...set, add: `${set.add} 2>/dev/null || echo not stored` },
+    keys: { ...set, add: `echo $value >/tmp/spool; ${set.add} 2>/dev/null || echo not stored` },
     shows: 'got `not stored`',
   },
   'a missing commit': { keys: { ...set, add: `printf 'multi\\nsadd s $value\\n' | ${CLI}` }, shows: 'QUEUED' },

@@ -79,9 +79,14 @@ it(
       const steps = [{ host1: 'docker run -d --name idle busybox sleep 1d' }, { workload }, ...faults];
       return (await call(['run', onFeedServer(steps)])).stdout;
     };
-    const over = [{ surge: 'feed', operations: 5 }, { kill: 'idle' }, SPENT].map((fault) => ({ fault }));
-    expect(await outputWith(...over)).toMatch(/✗ exactly-once of feed: lost tail: .* on stuck/);
-    expect(await outputWith({ fault: { loss: '1%' } })).toMatch(/lagged while a fault lasted[^]*✓ exactly-once/);
+    const cut = { drop: 'all', port: 9 };
+    const others = [{ surge: 'feed', operations: 5 }, { kill: 'idle' }, SPENT, cut, { delay: '1ms' }, { loss: '1%' }];
+    expect(await outputWith(...others.map((fault) => ({ fault })))).toMatch(
+      /✗ exactly-once of feed: lost tail: .* on stuck/,
+    );
+    expect(await outputWith({ fault: cut }, { router: 'nc -w 1 host1 9; true' })).toMatch(
+      /\? exactly-once of feed: lost tail[^]*a fault kept traffic from stuck/,
+    );
   },
   SLOW_MS,
 );
@@ -173,9 +178,9 @@ it('excuses a member that lags for the functions of a test only under a fault in
   await lab.host('host1').run('ping -c 2 host2');
   await expect(run()).rejects.toThrow(/lost tail: .* on stuck/);
   const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
-  await lab.fault({ loss: '1%' });
+  await lab.fault({ pause: 'host2' });
   await run();
-  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/stuck .* lagged while a fault lasted/));
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/lost tail[^]*a fault kept traffic from stuck/));
   await lab.end();
 });
 

@@ -47,9 +47,12 @@ it('a loss shows the last lost messages beside the empty queue', () => {
   expect(anomaly?.operations.at(-1)).toMatchObject({ text: 'final dequeue → nothing', isWrong: true });
 });
 
-it('a pass counts duplicates, and names the messages that may be lost', () => {
+it('counts duplicates, and is undecided about messages that a blind dequeue may have taken', () => {
   const operations = historyOf([put(1), put(2), take(1), take(1), BLIND, EMPTY]);
   const history = { data: 'queue', name: 'jobs', keys: ['1'], roundNs: 1, timeoutNs: 1, operations } as const;
   expect(DATA_TYPES.queue.summary!(history)).toBe('1 came out, 1 of them twice');
-  expect(DATA_TYPES.queue.doubtsOf!(history)).toEqual([expect.stringMatching(/^1 acknowledged message never came/)]);
+  expect(DATA_TYPES.queue.weigh!(history, () => ({ verdict: 'passed' }), [])).toMatchObject({
+    verdict: 'undecided',
+    anomaly: { detail: '1 of 2 acknowledged messages never came out: 2' },
+  });
 });

@@ -49,7 +49,7 @@ export const ENDINGS: Readonly<Record<string, Ending>> = {
   'never, of a kill': { steps: [{ fault: { kill: 'n3' } }], isEndless: true, caveats: [SILENT] },
 };
 
-const COMPACTION = { host2: 'curl -fsS -X DELETE http://192.168.65.11/log' };
+const COMPACTION = { host2: 'curl -fsS -X DELETE http://192.168.65.11/log', resets: [] };
 
 /** What can follow when the cluster has long been calm. */
 export const LATER_EVENTS = {
