@@ -5,6 +5,7 @@ import { extracted } from '../answer.js';
 import { type Connection, type Order, Refusal } from './connection.js';
 
 export const REPLICAS_MAX = 5;
+const PLACEMENTS_MAX = 40;
 export const NO_RESPONDERS = 'No responders: JetStream is off, or the stream has no leader';
 
 interface Message {
@@ -18,7 +19,7 @@ interface Message {
 
 export const field = (json: string, ...path: string[]) => extracted(json, { path }) ?? undefined;
 
-interface Session {
+export interface Session {
   /** The JSON of the server's INFO. */
   readonly greeting: string;
   /** The subject of replies. */
@@ -53,6 +54,28 @@ export function* store(
   }
   mustHave(body, 'seq');
   return String(field(body, 'seq'));
+}
+
+/**
+ * Makes a consumer that reads the store of the member `server`, or of any member, and returns its state. The cluster
+ * places a consumer with one replica on a random member of the stream, so they are made until one lies on `server`.
+ */
+export function* createConsumer(
+  connection: Connection,
+  inbox: string,
+  stream: string,
+  delivery: object,
+  server: string | undefined,
+): Operation<string> {
+  const config = { ...delivery, ack_policy: 'none', num_replicas: 1, mem_storage: true };
+  const creation = JSON.stringify({ stream_name: stream, config });
+  for (let attempt = 0; attempt < PLACEMENTS_MAX; attempt++) {
+    const { body } = yield* request(connection, `$JS.API.CONSUMER.CREATE.${stream}`, inbox, creation);
+    mustHave(body, 'config');
+    if (server === undefined || field(body, 'cluster', 'leader') === server) return body;
+    yield* request(connection, `$JS.API.CONSUMER.DELETE.${stream}.${String(field(body, 'name'))}`, inbox, '');
+  }
+  throw new Refusal('No consumer was placed on it');
 }
 
 export function* request(connection: Connection, subject: string, inbox: string, text: string): Operation<Message> {

@@ -2,9 +2,18 @@
 
 import type { Operation } from '@netreel/sim';
 import { type Connection, NOT_LEADER, type Order, Refusal } from './connection.js';
-import { NO_RESPONDERS, REPLICAS_MAX, field, logIn, mustHave, nextMessage, request, store } from './nats-session.js';
+import {
+  NO_RESPONDERS,
+  REPLICAS_MAX,
+  createConsumer,
+  field,
+  logIn,
+  mustHave,
+  nextMessage,
+  request,
+  store,
+} from './nats-session.js';
 
-const PLACEMENTS_MAX = 40;
 const BATCH_MAX = 1_000_000;
 const [NO_CONSUMER, NO_STREAM] = [10_014, 10_059];
 const CONSUMER = 'netreel';
@@ -40,31 +49,17 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
   return Object.keys(field(info, 'state', 'subjects') ?? {}).map((each) => each.slice(name.length + 1));
 }
 
-/**
- * A consumer with one replica reads the store of the member on which it lies. The cluster places it on a random member
- * of the stream, so consumers are made until one lies on `server`.
- */
 function* readReplica(connection: Connection, inbox: string, stream: string, server: string): Operation<string[]> {
-  const ask = (subject: string, body?: object) =>
-    request(connection, `$JS.API.CONSUMER.${subject}`, inbox, body ? JSON.stringify(body) : '');
-  const config = { ack_policy: 'none', num_replicas: 1, mem_storage: true };
-  for (let attempt = 0; attempt < PLACEMENTS_MAX; attempt++) {
-    const { body } = yield* ask(`CREATE.${stream}`, { stream_name: stream, config });
-    mustHave(body, 'config');
-    const consumer = `${stream}.${String(field(body, 'name'))}`;
-    if (field(body, 'cluster', 'leader') !== server) {
-      yield* ask(`DELETE.${consumer}`);
-      continue;
-    }
-    const values: string[] = [];
-    let message = yield* ask(`MSG.NEXT.${consumer}`, { batch: BATCH_MAX, no_wait: true });
-    for (; message.status === ''; message = yield* nextMessage(connection))
-      values.push(message.subject.slice(stream.length + 1));
-    if (!/^40[48]/.test(message.status)) throw new Refusal(message.status);
-    yield* ask(`DELETE.${consumer}`);
-    return [...new Set(values)];
-  }
-  throw new Refusal('No consumer was placed on it');
+  const state = yield* createConsumer(connection, inbox, stream, {}, server);
+  const consumer = `${stream}.${String(field(state, 'name'))}`;
+  const values: string[] = [];
+  const next = JSON.stringify({ batch: BATCH_MAX, no_wait: true });
+  let message = yield* request(connection, `$JS.API.CONSUMER.MSG.NEXT.${consumer}`, inbox, next);
+  for (; message.status === ''; message = yield* nextMessage(connection))
+    values.push(message.subject.slice(stream.length + 1));
+  if (!/^40[48]/.test(message.status)) throw new Refusal(message.status);
+  yield* request(connection, `$JS.API.CONSUMER.DELETE.${consumer}`, inbox, '');
+  return [...new Set(values)];
 }
 
 function* enqueue(connection: Connection, inbox: string, order: Order): Operation<string[]> {
