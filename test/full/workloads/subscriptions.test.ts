@@ -66,6 +66,29 @@ it(
 );
 
 it(
+  'follows the ids and the types of server-sent events',
+  async () => {
+    const feeds = [httpFeed('beats'), httpFeed('receipts', { types: 'message' }), httpFeed('resets')];
+    const { stdout } = await call(['run', onFeedServer(feeds)]);
+    expect(stdout).toMatch(/✓ exactly-once of beats/);
+    expect(stdout).toMatch(/✓ exactly-once of receipts/);
+    expect(stdout).toMatch(/of resets: gap at the start[^✗]*subscribe without Last-Event-ID, after an empty id/);
+  },
+  SLOW_MS,
+);
+
+it(
+  'records that a reader has hung up on a message that is too long',
+  async () => {
+    const { workload } = httpFeed('floods');
+    const subscriptions = { ...workload.subscriptions, 'readers': 'stay', 'deletes': '0%', 'trim-every': 'never' };
+    const { stdout } = await call(['run', onFeedServer([{ workload: { ...workload, recover: '0s', subscriptions } }])]);
+    expect(stdout).toContain('hung up: A message of more than 1 MB');
+  },
+  SLOW_MS,
+);
+
+it(
   'excuses a member that lags only while a fault can keep the events from it',
   async () => {
     const subscriptions = {
@@ -222,3 +245,31 @@ for (const [image, scheme, options, test] of [
     SLOW_MS,
   );
 }
+
+itInRelease(
+  'blames the member of NATS whose file is damaged',
+  async () => {
+    const configuration = `jetstream { store_dir: /data, sync_interval: always }
+      cluster { name: lab, port: 6222, routes: ["nats://host1:6222", "nats://host2:6222", "nats://host3:6222"] }`;
+    const to = ['host1', 'host2', 'host3'];
+    const server = '--network host -v data:/data -v /nats.conf:/nats.conf test/nats-2.10 -c /nats.conf';
+    const subscriptions = { 'client': 'nats://$target', 'trim-every': 'never' };
+    const path = '/data/jetstream/*/streams/*/msgs/*.blk';
+    const steps = [
+      ...to.map((host) => ({ [host]: `docker run -d --name ${host}-db ${server} -n ${host}` })),
+      { wait: '5s' },
+      { workload: { name: 'feed', from: 'router', to, for: '5s', settle: '2s', recover: '5s', subscriptions } },
+      { wait: '7s' },
+      { fault: { restart: 'host1-db', for: '2s' } },
+      { wait: '4s' },
+      { fault: { kill: 'host1-db', bitflip: 'host1-db', path, bits: 3, restore: true, for: '1s' } },
+      { wait: '20s' },
+    ];
+    const file = fileOf({ hosts: 3, engine: 29, images: 'real', files: { 'nats.conf': configuration }, steps });
+    for (const seed of ['1', '2', '3']) {
+      const { stdout } = await call(['run', file, '--seed', seed], 'nats-2.10');
+      expect(stdout).toMatch(/✗ exactly-once of feed: (gap|lost tail).*: reader \d+ \(oldest\) on host1 /);
+    }
+  },
+  SLOW_MS,
+);

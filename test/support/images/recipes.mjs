@@ -11,6 +11,7 @@ import { PATH, RELEASES, release } from './releases.mjs';
 
 const names = (...list) => Object.fromEntries(list.map((name) => [name, {}]));
 const JVM = '/usr/lib/jvm/java-17-openjdk-amd64';
+const NATS_CONFIG = { Entrypoint: ['nats-server'], Cmd: [], ExposedPorts: names('4222/tcp', '6222/tcp', '8222/tcp') };
 
 /** Needed only to install and to start services on a whole system. */
 export const NEVER = [
@@ -144,16 +145,15 @@ export const RECIPES = {
     config: { Cmd: ['sleep', 'infinity'] },
   },
   'pgbouncer': { from: 'postgres', debian: ['pgbouncer'], without: ['postgresql-common', 'python3'] },
-  'nats': {
+  'mosquitto': {
     from: 'base',
-    debian: ['nats-server'],
-    config: { Entrypoint: ['nats-server'], Cmd: [], ExposedPorts: names('4222/tcp', '6222/tcp', '8222/tcp') },
+    debian: ['mosquitto', 'mosquitto-clients'],
+    account: ['mosquitto', 1883, '/mosquitto'],
+    owned: ['/mosquitto/data'],
+    config: { Cmd: ['mosquitto', '-c', '/mosquitto/config/mosquitto.conf'], ExposedPorts: names('1883/tcp') },
   },
-  'nats-2.10': {
-    from: 'base',
-    trixie: ['nats-server'],
-    config: { Entrypoint: ['nats-server'], Cmd: [], ExposedPorts: names('4222/tcp', '6222/tcp', '8222/tcp') },
-  },
+  'nats': { from: 'base', debian: ['nats-server'], config: NATS_CONFIG },
+  'nats-2.10': { from: 'base', trixie: ['nats-server'], config: NATS_CONFIG },
   'nginx': {
     from: 'base',
     debian: ['nginx', 'curl'],

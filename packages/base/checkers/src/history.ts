@@ -32,17 +32,23 @@ export interface Invocation {
 /** How a reader of a feed behaves. */
 export const HABITS = ['stay', 'resume', 'oldest', 'slow', 'ahead'] as const;
 export type Habit = (typeof HABITS)[number];
+export const choosesPosition = (habit: Habit): boolean => habit === 'oldest' || habit === 'ahead';
 
 /** What a reader asked for on one connection, and what it got. */
 export interface Subscription {
   readonly habit: Habit;
+  /** Empty, like the positions of its events, if the reader has no cursor of its own. */
   readonly after: string;
+  /** An empty id of a server-sent event had reset the last event ID, so the request had no `Last-Event-ID`. */
+  readonly wasIdReset?: true;
   /** An event is a published value or a deletion; null if it is not the workload's. */
   readonly events: readonly (readonly [at: number, position: string, event: number | string | null])[];
   /** Why it broke off. */
   readonly ending?: string;
-  /** The reader itself ended it, at a limit or at a message that it could not read. */
+  /** The reader broke it off, at a limit of its own or at a message that it could not read. */
   readonly hasHungUp?: true;
+  /** The reader left by killing its command, which may have acknowledged an event and not printed it yet. */
+  readonly wasKilled?: true;
   /** The server said that the next events are gone, and perhaps which is its oldest position. */
   readonly hasExpired?: true;
   readonly oldest?: string;
@@ -53,6 +59,8 @@ export interface FeedTraits {
   readonly isOpaque: boolean;
   /** The server tells a reader that a trim has passed it, and so may skip nothing in silence. */
   readonly announcesTrims: boolean;
+  /** Who knows where a reader stands: the server, or nobody in a feed without a past. Absent for the reader itself. */
+  readonly cursor?: 'server' | 'none';
 }
 
 /** One operation of one client. */

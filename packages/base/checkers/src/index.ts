@@ -20,7 +20,7 @@ export {
 export { elleHistoryOf } from './elle.js';
 export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
-export { DECLINED, HABITS, sumOf } from './history.js';
+export { DECLINED, HABITS, choosesPosition, sumOf } from './history.js';
 export type {
   CalibrationResult,
   ClientHistory,

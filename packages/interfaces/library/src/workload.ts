@@ -65,6 +65,8 @@ export interface SubscriptionOptions {
   readonly trim?: WorkloadOperation;
   /** A function is called again and again: `{ call, position: '.id', value: '.value' }` returns a list of events. */
   readonly subscribe?: WorkloadOperation;
+  /** Who keeps a reader's position: the reader by default, the server under `client`, or none without a past. */
+  readonly cursor?: 'reader' | 'server' | 'none';
   readonly readers?: readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[];
   /** The share of the changes that are deletes: `'30%'` by default. */
   readonly deletes?: string;

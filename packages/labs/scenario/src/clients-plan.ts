@@ -209,13 +209,15 @@ function checkUse(written: Written, data: DataTypeName, operations: readonly Ope
 
 /** The check of a workload. `modelSource` is the text of its model's file. */
 export function workloadCheckOf(
-  { check, total, model, transactions }: Written,
+  { check, total, model, transactions, subscriptions }: Written,
   data: DataTypeName,
   modelSource: string | undefined,
   mistake: Mistake,
 ): WorkloadCheck {
   const fitting = Object.keys(DATA_TYPES[data].checks) as CheckName[];
-  const name = check ?? (transactions ? promisedLevelOf(transactions, mistake) : fitting[0]!);
+  // A server that keeps a reader's cursor sends again what the reader got and did not acknowledge.
+  const usual = subscriptions?.cursor === 'server' ? 'at-least-once' : fitting[0]!;
+  const name = check ?? (transactions ? promisedLevelOf(transactions, mistake) : usual);
   if (!fitting.includes(name)) throw mistake(['check'], `these operations can be checked by ${fitting.join(' or ')}`);
   if (total !== undefined && name !== 'conserved-sum') throw mistake(['total'], 'total belongs to transfer');
   if (model !== undefined && modelSource === undefined) {

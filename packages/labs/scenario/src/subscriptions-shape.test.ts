@@ -17,6 +17,12 @@ it.each([
   [{ ...OWN, subscribe: 'http://web/$position' }, 'has no $position, but $after and $next'],
   [{ ...OWN, delete: 'rm $key' }, 'subscribe needs key and value'],
   [{ ...OWN, size: 9 }, 'size belongs to client'],
+  [{ ...OWN, cursor: 'none', subscribe: { run: 'tail', types: 'a' } }, 'types belongs to server-sent events'],
+  [{ client: 'redis://db', cursor: 'server' }, 'client needs cursor: reader'],
+  [{ ...OWN, cursor: 'none', trim: 'rm $position' }, 'trim needs cursor: reader'],
+  [{ ...OWN, cursor: 'none', readers: ['stay', 'oldest'] }, 'oldest needs cursor: reader'],
+  [{ ...OWN, cursor: 'none', subscribe: 'tail $after' }, 'subscribe has no $after'],
+  [{ ...OWN, cursor: 'server' }, 'subscribe must use $client'],
 ])('refuses %j', (subscriptions, message) => {
   expect(() => read(subscriptions)).toThrow(message);
 });

@@ -1,4 +1,4 @@
-# A limited, lossy link with measures of the network, a steady and two checked workloads, a fault, a stand-in, and a bound that fails.
+# A limited, lossy link with measures of the network, a steady and three checked workloads, a fault, a stand-in, and a bound that fails.
 coordinator: false
 hosts: 2
 images: any
@@ -11,6 +11,7 @@ steps:
   - host1: docker run -d --name db redis:7
   - workload: { name: orders, from: db, for: 200ms, clients: 1, settle: 1s, recover: 0s, calibrate: true, add: redis-cli sadd s $value, read: redis-cli smembers s }
   - workload: { name: feed, from: db, for: 300ms, clients: 1, settle: 0s, timeout: 100ms, subscriptions: { client: "redis://localhost", readers: slow } }
+  - workload: { name: news, from: db, for: 300ms, clients: 1, settle: 0s, timeout: 100ms, subscriptions: { cursor: none, publish: redis-cli publish news $value, subscribe: redis-cli subscribe news, readers: stay } }
   - { host1: iperf3 -s -1, background: true }
   - workload: { name: visitors, from: router, to: "http://host1/", arrivals: poisson, rate: 5/s, for: 1s }
   - fault: { delay: 10ms, for: 500ms }

@@ -6,22 +6,9 @@
 import type { Anomaly } from '../anomaly.js';
 import type { ClientOperation, FeedTraits } from '../history.js';
 import { FeedLog, type Sighting, type Subscribe, eventOf } from './feed-log.js';
-import { type Place, listEntries, nameEntry, nameReader, nameWitness, showPlaces } from './show.js';
-
-/** Causes come before their usual consequences. */
-const KINDS = [
-  'two values at one position',
-  'invented event',
-  'event before the start',
-  'step back',
-  'duplicated event',
-  'gap',
-  'gap at the start',
-  'early expiry',
-  'lost tail',
-] as const;
-
-type Kind = (typeof KINDS)[number];
+import { Findings } from './findings.js';
+import { type Place, listEntries, nameEntry, nameReader, nameWitness } from './show.js';
+import { checkWithoutPositions } from './without-positions.js';
 
 /** The first anomaly of each kind. */
 export function findWrongEvents(
@@ -29,14 +16,18 @@ export function findWrongEvents(
   traits: FeedTraits,
   allowsRepeats: boolean,
 ): Anomaly | undefined {
-  const { found } = new FeedCheck(new FeedLog(operations, traits), traits, allowsRepeats);
-  const [first, ...others] = KINDS.flatMap((kind) => found.get(kind) ?? []);
-  return first && { ...first, ...(others.length > 0 && { others }) };
+  return findingsOf(operations, traits, allowsRepeats).anomaly;
 }
 
 /** The readers whose final subscriptions lack events that may still come. */
 export const laggingReadersOf = (operations: readonly ClientOperation[], traits: FeedTraits): ReadonlySet<number> =>
-  new FeedCheck(new FeedLog(operations, traits), traits, true).lagging;
+  findingsOf(operations, traits, true).lagging;
+
+function findingsOf(operations: readonly ClientOperation[], traits: FeedTraits, allowsRepeats: boolean): Findings {
+  const log = new FeedLog(operations, traits);
+  if (traits.cursor !== undefined) return checkWithoutPositions(log, traits.cursor, allowsRepeats);
+  return new FeedCheck(log, traits, allowsRepeats).findings;
+}
 
 interface ReaderState {
   readonly positions: Set<string>;
@@ -45,14 +36,14 @@ interface ReaderState {
 }
 
 class FeedCheck {
-  readonly found = new Map<Kind, Anomaly>();
-  readonly lagging = new Set<number>();
+  readonly findings: Findings;
 
   constructor(
     private readonly log: FeedLog,
     private readonly traits: FeedTraits,
     private readonly allowsRepeats: boolean,
   ) {
+    this.findings = new Findings(log);
     this.compareSightings();
     const readers = new Map<number, ReaderState>();
     for (const each of log.subscriptions) {
@@ -73,18 +64,25 @@ class FeedCheck {
       atPosition.set(position, rival);
       ofChange.set(change, twin);
       const both = (first: Sighting): string => `${nameWitness(first)}, and ${nameWitness(sighting)}`;
-      if (rival.change !== change) this.report('two values at one position', both(rival), sighting, [rival]);
+      if (rival.change !== change) this.findings.report('two values at one position', both(rival), sighting, [rival]);
       if (twin.position !== position && !this.allowsRepeats)
-        this.report('duplicated event', both(twin), sighting, [twin]);
+        this.findings.report('duplicated event', both(twin), sighting, [twin]);
       if (change.outcome === 'failed')
-        this.report('invented event', `${nameWitness(sighting)}, although its ${change.type} had failed`, sighting);
+        this.findings.report(
+          'invented event',
+          `${nameWitness(sighting)}, although its ${change.type} had failed`,
+          sighting,
+        );
     }
   }
 
   /** Returns the furthest position that the subscription has reached. */
   private follow(by: Subscribe, reader: ReaderState): string {
     const { log } = this;
-    const { after, events } = by.subscription;
+    const { after, wasIdReset, events } = by.subscription;
+    const request = wasIdReset
+      ? `had all up to ${after} when an empty id reset its position`
+      : `had asked for all after ${after}`;
     const received = new Set(events.map(([, , event]) => event));
     const positions = new Set(events.filter(([, , event]) => log.changes.has(event)).map(([, position]) => position));
     let last = after;
@@ -99,10 +97,9 @@ class FeedCheck {
         last = position;
       } else if (log.changes.has(event) && !(this.allowsRepeats && reader.positions.has(position))) {
         const got = `${nameReader(by)} got ${event} at position ${position}`;
-        if (last === after)
-          this.report('event before the start', `${got}, and had asked for all after ${after}`, { by, index });
-        else if (position === last) this.report('duplicated event', `${got} twice`, { by, index });
-        else this.report('step back', `${got} after position ${last}`, { by, index });
+        if (last === after) this.findings.report('event before the start', `${got}, and ${request}`, { by, index });
+        else if (position === last) this.findings.report('duplicated event', `${got} twice`, { by, index });
+        else this.findings.report('step back', `${got} after position ${last}`, { by, index });
       }
       reader.positions.add(position);
     }
@@ -118,7 +115,7 @@ class FeedCheck {
     if (lost.length === 0) return;
     const remark = kept.length < lost.length ? ', and was not told of the trim' : '';
     const detail = `${nameReader(place.by)} went from position ${last} to ${position} without ${listEntries(lost)}`;
-    this.report(last === after ? 'gap at the start' : 'gap', detail + remark, place, lost, trim);
+    this.findings.report(last === after ? 'gap at the start' : 'gap', detail + remark, place, lost, trim);
   }
 
   private checkExpiry(by: Subscribe, reader: ReaderState, last: string): void {
@@ -129,7 +126,7 @@ class FeedCheck {
     if (oldest === undefined ? trim !== undefined : kept.length === 0) return;
     const what = kept.length === 0 ? `position ${last}` : nameEntry(kept[0]!);
     const detail = `${nameReader(by)} was told that ${what} had expired, which no trim had passed`;
-    this.report('early expiry', detail, { by, index: events.length }, kept, trim);
+    this.findings.report('early expiry', detail, { by, index: events.length }, kept, trim);
   }
 
   private checkTail(by: Subscribe, reader: ReaderState, last: string): void {
@@ -138,32 +135,20 @@ class FeedCheck {
     const trim = log.trimBeyond(last, by.end);
     const tail = this.keptBy(trim, log.between(last));
     if (tail.length > 0) {
-      this.lagging.add(by.client);
+      this.findings.lagging.add(by.client);
       const detail = `${nameReader(by)} stayed at position ${last}, and never got ${listEntries(tail)}`;
-      this.report('lost tail', detail, end, tail, trim);
+      this.findings.report('lost tail', detail, end, tail, trim);
     }
     const newestAt = log.entries.reduce((latest, entry) => Math.max(latest, entry?.change.start ?? 0), 0);
     for (const change of log.unplaced.filter(({ start }) => start > reader.overtakenAt || start > newestAt)) {
-      this.lagging.add(by.client);
+      this.findings.lagging.add(by.client);
       const detail = `${eventOf(change)} was acknowledged, and no reader got it`;
-      this.report(change.end < newestAt ? 'gap' : 'lost tail', detail, end, [{ by: change, index: 0 }]);
+      this.findings.report(change.end < newestAt ? 'gap' : 'lost tail', detail, end, [{ by: change, index: 0 }]);
     }
   }
 
   private keptBy(trim: ClientOperation | undefined, entries: readonly Sighting[]): Sighting[] {
     const { log } = this;
     return entries.filter(({ position }) => trim === undefined || log.rankOf(position) >= log.rankOf(trim.position!));
-  }
-
-  private report(
-    kind: Kind,
-    detail: string,
-    wrong: Place,
-    others: readonly Place[] = [],
-    trim?: ClientOperation,
-  ): void {
-    if (this.found.has(kind)) return;
-    const shown = [...others.slice(0, 2), ...others.slice(2).slice(-1), ...(trim ? [{ by: trim, index: 0 }] : [])];
-    this.found.set(kind, { kind, detail, operations: showPlaces(this.log, wrong, shown) });
   }
 }

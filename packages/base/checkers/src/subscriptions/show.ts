@@ -1,7 +1,7 @@
 // Words for a feed's anomalies, and their drawing: what was published, beside what a reader got and how it reconnected.
 
 import { type ShownOperation, showOperation } from '../anomaly.js';
-import type { ClientOperation } from '../history.js';
+import type { ClientOperation, Subscription } from '../history.js';
 import { type FeedLog, type Sighting, type Subscribe, eventOf, isSubscribe } from './feed-log.js';
 
 /** An operation, or the event `index` of a subscription. The index behind its last event stands for its end. */
@@ -69,12 +69,18 @@ function showMoment(by: Subscribe, index: number, isWrong: boolean): ShownOperat
     reason: '',
     isWrong,
   });
-  if (index < 0) return at(by.start, `subscribe after ${subscription.after}`);
-  const { events, hasExpired, oldest, ending } = subscription;
+  if (index < 0) return at(by.start, describeRequest(subscription));
+  const { events, hasExpired, hasHungUp, oldest, ending } = subscription;
   const event = events[index];
-  if (event !== undefined) return at(event[0], `got ${event[2] ?? 'a foreign event'} at ${event[1]}`);
+  if (event !== undefined) return at(event[0], `got ${event[2] ?? 'a foreign event'}${event[1] && ` at ${event[1]}`}`);
   if (hasExpired) return at(by.end, oldest === undefined ? 'expired' : `expired before ${oldest}`);
+  if (hasHungUp) return at(by.end, `hung up: ${ending!}`);
   return at(by.end, isWrong ? 'nothing more came' : `disconnected${ending === undefined ? '' : `: ${ending}`}`);
+}
+
+function describeRequest({ after, wasIdReset }: Subscription): string {
+  if (after === '') return 'subscribe';
+  return wasIdReset ? 'subscribe without Last-Event-ID, after an empty id' : `subscribe after ${after}`;
 }
 
 /** Events of one packet arrive at the same time, and share a bar. */

@@ -17,7 +17,7 @@ import { Recorder } from './recorder.js';
 import { type ClientRuntime, type ScenarioLink, type Task, filledFor } from './runtime.js';
 import { SessionPool } from './sessions/pool.js';
 import { TransactionClient } from './sessions/transaction.js';
-import { listenByCommand, listenByHttp } from './subscriptions/listen.js';
+import { listenByCommand, listenByHttp, listenByPostgres } from './subscriptions/listen.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
 export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<ClientHistory> {
@@ -98,6 +98,13 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
       if (listener && transport.kind === 'http') return listenByHttp(sys, sessions, plan, transport, call, listener);
       if (listener && transport.kind === 'command')
         return listenByCommand(sys, plan, filledFor(call, plan, transport.line), listener);
+      if (
+        listener
+        && transport.kind === 'line'
+        && transport.session.kind === 'postgres'
+        && plan.feed!.traits.cursor === 'none'
+      )
+        return listenByPostgres(sys, plan, transport.session, transport.line, call, listener);
       if (transport.kind === 'function') return functions.call(sys, transport, call, until);
       if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
       if (transport.kind === 'protocol') return byProtocol(sys, plan, transport, call, until, listener);

@@ -41,7 +41,10 @@ export class StreamConnection {
     };
     this.decoder =
       plan.kind === 'events'
-        ? new EventDecoder(deliver, position)
+        ? new EventDecoder(({ data, id }) => {
+            position.lastId = id ?? position.lastId;
+            if (data !== undefined) deliver(data);
+          })
         : new FrameDecoder(deliver, (opcode, payload) => this.sendFrame(opcode, payload));
   }
 

@@ -1,14 +1,18 @@
 import { bytesOf } from '@netreel/process';
-import { EventDecoder } from './events.js';
+import { type EventBlock, EventDecoder } from './events.js';
 import { MESSAGE_TOO_LONG } from './plan.js';
 import { FrameDecoder } from './websocket.js';
 
-it('reads events byte by byte, and keeps the id of the last complete one', () => {
-  const [events, position] = [[] as string[], { lastId: '' }];
-  const decoder = new EventDecoder((data) => events.push(data), position);
-  const text = '\ufeffdata: ä\r\ndata:b\r\n\r\n: beat\n\nid: 7\rdata\r\rid: 8\ndata: cut\n';
+it('reads events byte by byte, each with its own type and id', () => {
+  const blocks: EventBlock[] = [];
+  const decoder = new EventDecoder((block) => blocks.push(block));
+  const text = '\ufeffdata: ä\r\ndata:b\r\n\r\n: beat\n\nid: 0\revent: up\rdata\r\rid\n\nid: 8\ndata: cut\n';
   for (const byte of bytesOf(text)) decoder.push(Uint8Array.of(byte));
-  expect([events, position.lastId]).toEqual([['ä\nb', ''], '7']);
+  expect(blocks).toEqual([
+    { type: 'message', data: 'ä\nb' },
+    { type: 'up', data: '', id: '0' },
+    { type: 'message', id: '' },
+  ]);
   expect(decoder.push(new Uint8Array(2e6).fill(97))).toBe(MESSAGE_TOO_LONG);
 });
 

@@ -72,6 +72,15 @@ export function* demandServerKind(
   if (isReadOnly !== (kind === 'read-only' || kind === 'standby')) throw new Refusal(`The server is not ${kind}`);
 }
 
+/** The payload of a NotificationResponse, which follows the sender's process ID and the channel. */
+export function* nextNotification(connection: Connection): Operation<string> {
+  for (;;) {
+    const { type, body } = yield* receive(connection);
+    if (type === 'A') return body.slice(4).split('\0')[1] ?? '';
+    if (type === 'E') throw new Refusal(errorOf(body).text);
+  }
+}
+
 const message = (type: string, body: string): string => type + integer(body.length + 4, 4) + body;
 
 function* receive(connection: Connection): Operation<{ type: string; body: string }> {

@@ -10,9 +10,10 @@ import { connectTo, firstOf, loginPart } from '../by-protocol.js';
 import type { DatabaseLogin } from '../plan.js';
 import { Connection, Refusal, bytesIn, fromUtf8, utf8 } from '../protocols/connection.js';
 import { mysql } from '../protocols/mysql.js';
-import { demandServerKind, postgres } from '../protocols/postgres.js';
+import { demandServerKind, nextNotification, postgres } from '../protocols/postgres.js';
 import type { SqlProtocol } from '../protocols/sql.js';
-import type { Session } from './session.js';
+import type { Listener } from '../subscriptions/plan.js';
+import { STILL_OPEN, type Session } from './session.js';
 
 const PROTOCOLS = { postgres, mysql };
 
@@ -20,7 +21,12 @@ export class DatabaseSession implements Session {
   private isClosed = false;
 
   /** A text says why there is no connection. */
-  static open(sys: Sys, login: DatabaseLogin, secrets: readonly string[], until: SimTime): Operation<Session | string> {
+  static open(
+    sys: Sys,
+    login: DatabaseLogin,
+    secrets: readonly string[],
+    until: SimTime,
+  ): Operation<DatabaseSession | string> {
     return firstOf(sys, login.address, until, (address, by) =>
       DatabaseSession.openOne(sys, { ...login, address }, secrets, by),
     );
@@ -31,7 +37,7 @@ export class DatabaseSession implements Session {
     login: DatabaseLogin,
     secrets: readonly string[],
     until: SimTime,
-  ): Operation<Session | string> {
+  ): Operation<DatabaseSession | string> {
     const protocol = PROTOCOLS[login.kind];
     const socket = yield* connectTo(sys, login.address, until, protocol.port);
     if (typeof socket === 'string') return socket;
@@ -68,6 +74,19 @@ export class DatabaseSession implements Session {
     const rolledBack = yield* this.query('rollback', until);
     if ('reason' in rolledBack || rolledBack.status !== 0) this.close();
     return reply;
+  }
+
+  /** Sends `line` to PostgreSQL, and then passes on the payloads of notifications until the listener leaves. */
+  listen(line: string, until: SimTime, listener: Listener): Operation<Reply> {
+    return this.converse(until, function* (connection) {
+      const { error, isInTransaction } = yield* postgres.query(connection, utf8(line));
+      if (error !== undefined) return { status: 1, text: '', errorText: fromUtf8(error) };
+      // A LISTEN takes effect at its commit.
+      if (isInTransaction) throw new Refusal(STILL_OPEN.reason);
+      connection.listen(listener);
+      while (yield* listener.ready()) listener.take(fromUtf8(yield* nextNotification(connection)));
+      return { status: 0, text: '', errorText: '' };
+    });
   }
 
   *validate(until: SimTime): Operation<void> {

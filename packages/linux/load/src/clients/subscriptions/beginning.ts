@@ -8,6 +8,8 @@ import type { Feed } from './feed.js';
 import type { FeedEvent } from './messages.js';
 import { Reader } from './reader.js';
 
+const KEPT_CURSOR = 'with "cursor: server", the server must keep the events for $client while that reader is away';
+
 /** Sets the feed's origin, or returns why there is none. */
 export function* findOrigin(runtime: ClientRuntime, feed: Feed): Operation<Unfinished | undefined> {
   const publish = (own: ClientRuntime) => feed.insist(own, () => feed.nextChange(), 'first');
@@ -19,7 +21,9 @@ export function* findOrigin(runtime: ClientRuntime, feed: Feed): Operation<Unfin
   if (origin === undefined) {
     const detail = isTold
       ? 'the answer to publish has no usable position where "position" says'
-      : 'a reader got no published value with a usable position; "events", "position" and "value" say where they are';
+      : feed.plan.feed!.traits.cursor
+        ? 'a reader got no published value; "events" and "value" say where they are'
+        : 'a reader got no published value with a usable position; "events", "position" and "value" say where they are';
     return { kind: 'unreadable answer', detail };
   }
   feed.origin = origin;
@@ -33,7 +37,6 @@ function* overhear(
   publish: (own: ClientRuntime) => Operation<ClientOperation>,
 ): Operation<ClientOperation> {
   const { timeoutNs, recoverNs } = feed.plan;
-  feed.origin = feed.plan.feed!.start;
   const reader = new Reader(feed, 0, 'resume', 0);
   const isLast = ({ event }: FeedEvent): boolean => {
     feed.values.avoid(event);
@@ -56,6 +59,9 @@ function* overhear(
 
 /** Makes a few changes, and reads them from the origin before and after a trim. Returns what went wrong. */
 export function* proveFeed(runtime: ClientRuntime, feed: Feed): Operation<string | undefined> {
+  const { cursor } = feed.plan.feed!.traits;
+  // The first event has shown all that a feed without a past can do.
+  if (cursor === 'none') return undefined;
   const insist = (next: () => Invocation) => feed.insist(runtime, next, 'calibration');
   const problemOf = ({ type, reason }: ClientOperation): string =>
     `no ${type} succeeded within ${writeDuration(feed.plan.recoverNs)}; the last: ${reason!}`;
@@ -67,6 +73,7 @@ export function* proveFeed(runtime: ClientRuntime, feed: Feed): Operation<string
     events.push(eventOf(done));
   }
   const problem = yield* readBack(runtime, feed, events.at(-1));
+  if (problem !== undefined && cursor === 'server') return `${problem}; ${KEPT_CURSOR}`;
   if (problem !== undefined || feed.operationOf('trim') === undefined) return problem;
   const trim = yield* insist(() => ({ type: 'trim', position: feed.sent.get(events.at(-2))! }));
   if (trim.outcome !== 'ok') return problemOf(trim);
@@ -82,14 +89,21 @@ function* readBack(runtime: ClientRuntime, feed: Feed, lastEvent: unknown): Oper
     const reader = new Reader(feed, 0, 'oldest', attempt);
     const all = yield* reader.subscribe(runtime, { until: runtime.now() + plan.timeoutNs, isLast });
     const last: ClientOperation = { ...all.pop()!, phase: 'final' };
-    const problem =
-      last.outcome === 'ok'
-        ? findWrongEvents([...recorder.operations, ...all, last], plan.feed!.traits, true)?.detail
-        : `no subscribe succeeded; the last: ${last.reason!}`;
+    const problem = problemOfReading(feed, [...all, last], lastEvent);
     if (problem === undefined || (runtime.now() >= until && attempt + 1 >= plan.targets.length)) {
       for (const each of [...all, last]) recorder.record({ ...each, phase: 'calibration' });
       return problem;
     }
     yield* runtime.sleep(RETRY_NS);
   }
+}
+
+function problemOfReading(feed: Feed, all: readonly ClientOperation[], lastEvent: unknown): string | undefined {
+  const { traits } = feed.plan.feed!;
+  const { outcome, reason } = all.at(-1)!;
+  if (outcome !== 'ok') return `no subscribe succeeded; the last: ${reason!}`;
+  if (traits.cursor === undefined) return findWrongEvents([...feed.recorder.operations, ...all], traits, true)?.detail;
+  return feed.sent.get(lastEvent) === undefined
+    ? `a reader reconnected, and never got ${String(lastEvent)}`
+    : undefined;
 }

@@ -1,17 +1,18 @@
 // The clients of a workload with subscriptions: publishers, readers with different habits, and one that trims.
 
-import type { ClientHistory, Habit, Unfinished } from '@netreel/checkers';
+import { type ClientHistory, type Habit, type Unfinished, choosesPosition } from '@netreel/checkers';
 import type { Subscribers } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, type Operation, RandomStream, type SimTime, pausedNs } from '@netreel/sim';
 import { type Turn, runWork } from '../added-load.js';
 import { recordCalibration } from '../calibration.js';
-import type { Workers } from '../ending.js';
+import type { LastReads, Workers } from '../ending.js';
 import { drawPause } from '../maintenance.js';
 import type { ClientsPlan } from '../plan.js';
 import type { Recorder } from '../recorder.js';
 import type { ClientRuntime, Task } from '../runtime.js';
 import { findOrigin, proveFeed } from './beginning.js';
 import { Feed } from './feed.js';
+import { FinalProbe } from './final-probe.js';
 import { Reader, keepsToMember } from './reader.js';
 import { FinalReconnection } from './reconnection.js';
 
@@ -21,7 +22,7 @@ const TRIM_DEPTHS = [0, 0, 1, 5];
 const TRIM_TICK_NS = 20 * MILLISECOND;
 
 export class FeedClients implements Workers {
-  readonly finalReads: FinalReconnection;
+  readonly finalReads: LastReads;
   private readonly feed: Feed;
   private readonly readers: Reader[] = [];
   private endsAt: SimTime = 0;
@@ -35,7 +36,8 @@ export class FeedClients implements Workers {
     private readonly seed: number,
   ) {
     this.feed = new Feed(plan, recorder);
-    this.finalReads = new FinalReconnection(runtime, this.feed, this.readers);
+    const Ending = plan.feed!.traits.cursor ? FinalProbe : FinalReconnection;
+    this.finalReads = new Ending(runtime, this.feed, this.readers);
   }
 
   history(unfinished: Unfinished | undefined): ClientHistory {
@@ -86,6 +88,10 @@ export class FeedClients implements Workers {
   private addReaders(habits: readonly Habit[], seed: number, isWanted?: () => boolean): Task[] {
     const { feed, plan, readers } = this;
     return habits.flatMap((habit) => {
+      if (plan.feed!.traits.cursor && choosesPosition(habit)) {
+        this.runtime.caveat('no-effect', `the readers of workload ${plan.name} give no position, so none is ${habit}`);
+        return [];
+      }
       if (habit === 'ahead' && !feed.canCount(feed.origin)) {
         this.runtime.caveat('no-effect', `workload ${plan.name} has opaque positions, so no reader can begin ahead`);
         return [];

@@ -15,7 +15,7 @@ export interface Client {
 }
 
 export class Feed {
-  /** The position of the workload's first event, after which all readers begin. */
+  /** The position of the workload's first event, after which all readers begin. Empty while none is known. */
   origin = '';
   /** The position of the last trim that may have taken effect. */
   trimmedAt: string | undefined;

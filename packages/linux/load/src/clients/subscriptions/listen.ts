@@ -1,4 +1,4 @@
-// Subscriptions that last: the body of an HTTP answer, and the output of a command.
+// Subscriptions that last: the body of an HTTP answer, the output of a command, and PostgreSQL's notifications.
 
 import { type Sys, TextReader } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
@@ -8,14 +8,18 @@ import type { Sessions } from '../../http/sessions.js';
 import type { OpenAnswer } from '../../http/transport.js';
 import { LATE, inWords } from '../../reasons.js';
 import { EventDecoder } from '../../stream/events.js';
+import { MESSAGE_TOO_LONG } from '../../stream/plan.js';
 import { ANSWER_LENGTH_MAX, type NoAnswer, type Reply } from '../answer.js';
 import { Awaited } from '../awaited.js';
 import { spawnLine } from '../by-command.js';
 import { LOGGED_OUT } from '../by-http.js';
-import type { ClientsPlan, HttpOperation } from '../plan.js';
-import { type Call, placeholdersOf } from '../runtime.js';
-import { MessageSplitter } from './messages.js';
+import type { ClientsPlan, DatabaseLogin, HttpOperation } from '../plan.js';
+import { type Call, filledFor, placeholdersOf } from '../runtime.js';
+import { DatabaseSession } from '../sessions/database.js';
 import type { Listener } from './plan.js';
+import { MessageSplitter } from './splitter.js';
+
+const NO_EVENT_STREAM = 'The answer is no text/event-stream, so its events have no "types"';
 
 const broken = (reason: string): NoAnswer => ({ reason, wasSent: true });
 
@@ -29,10 +33,10 @@ export function* listenByHttp(
 ): Operation<Reply> {
   const deadline = new Deadline(sys.now() + plan.timeoutNs);
   const user = `${call.client} ${call.target ?? ''}`;
-  const { format, start } = plan.feed!;
+  const { position, types } = plan.feed!.format;
   const fields = {
-    ...(format.position === undefined && { Accept: 'text/event-stream' }),
-    ...(call.after !== start && { 'Last-Event-ID': call.after! }),
+    ...((position === undefined || types !== undefined) && { Accept: 'text/event-stream' }),
+    ...(listener.lastEventId !== '' && { 'Last-Event-ID': listener.lastEventId }),
   };
   const values = placeholdersOf(call, plan);
   const answer = yield* sessions.use(sys, user, values, deadline, function* (session) {
@@ -44,17 +48,17 @@ export function* listenByHttp(
     return opened;
   });
   if (typeof answer === 'string') return broken(answer);
-  const reply = yield* answer.head.status < 300 ? readMessages(answer, listener) : readRefusal(answer);
+  const reply = yield* answer.head.status < 300 ? readMessages(answer, plan, listener) : readRefusal(answer);
   discard(sys, answer.socket);
   return reply;
 }
 
-function* readMessages({ head, reader }: OpenAnswer, listener: Listener): Operation<Reply> {
-  const position = { lastId: '' };
+function* readMessages({ head, reader }: OpenAnswer, plan: ClientsPlan, listener: Listener): Operation<Reply> {
+  const { format } = plan.feed!;
   const events = /^text\/event-stream\b/i.test(head.field('content-type') ?? '')
-    ? new EventDecoder((data) => listener.take(data, position.lastId), position)
+    ? new EventDecoder((block) => listener.takeBlock(block))
     : undefined;
-  const lines = new MessageSplitter((message) => listener.take(message));
+  const lines = new MessageSplitter(format, listener);
   const text = new TextReader();
   listener.accept();
   while (yield* listener.ready()) {
@@ -64,8 +68,9 @@ function* readMessages({ head, reader }: OpenAnswer, listener: Listener): Operat
       lines.end();
       return events ? broken('The server closed the stream') : { status: head.status, text: '', errorText: '' };
     }
-    const problem = events ? events.push(piece) : lines.push(text.read(piece));
-    if (problem !== undefined) return broken(problem);
+    if (events === undefined && format.types !== undefined) listener.hangUp(NO_EVENT_STREAM);
+    else if (events === undefined) lines.push(text.read(piece));
+    else if (events.push(piece) !== undefined) listener.hangUp(MESSAGE_TOO_LONG);
   }
   return broken(LATE);
 }
@@ -82,12 +87,12 @@ function* readRefusal({ head: { status }, reader }: OpenAnswer): Operation<Reply
 
 /** A slow reader stops the command's processes, which then read no socket. */
 export function* listenByCommand(sys: Sys, plan: ClientsPlan, line: string, listener: Listener): Operation<Reply> {
-  const lines = new MessageSplitter((message) => listener.take(message));
-  const state = { errorText: '', hasEnded: false, problem: '', news: new Awaited<true>() };
+  const lines = new MessageSplitter(plan.feed!.format, listener);
+  const state = { errorText: '', hasEnded: false, news: new Awaited<true>() };
   const child = spawnLine(sys, line, plan.session?.secrets ?? [], {
     input: '',
     stdout(text) {
-      state.problem ||= lines.push(text) ?? '';
+      lines.push(text);
       state.news.resolve(true);
     },
     stderr(text) {
@@ -100,15 +105,33 @@ export function* listenByCommand(sys: Sys, plan: ClientsPlan, line: string, list
   });
   if (typeof child === 'string') return broken(child);
   const onPause = (isPaused: boolean): void => void sys.kill(-child.pid, isPaused ? 'SIGSTOP' : 'SIGCONT');
-  while (!state.hasEnded && state.problem === '' && (yield* listener.ready(onPause))) {
+  while (!state.hasEnded && (yield* listener.ready(onPause))) {
     yield* state.news.wait(sys, listener.until);
     state.news = new Awaited();
   }
   if (!state.hasEnded) {
     sys.kill(-child.pid, 'SIGKILL');
-    return broken((state.problem ||= LATE));
+    return broken(LATE);
   }
   const status = yield* child.wait();
   if (status === 0) lines.end();
   return { status, text: '', errorText: state.errorText };
+}
+
+/** `line` has a `LISTEN`, which lasts as long as its connection. So each subscription has a connection of its own. */
+export function* listenByPostgres(
+  sys: Sys,
+  plan: ClientsPlan,
+  login: DatabaseLogin,
+  line: string,
+  call: Call,
+  listener: Listener,
+): Operation<Reply> {
+  const until = sys.now() + plan.timeoutNs;
+  const address = filledFor(call, plan, login.address);
+  const session = yield* DatabaseSession.open(sys, { ...login, address }, plan.session?.secrets ?? [], until);
+  if (typeof session === 'string') return broken(session);
+  const reply = yield* session.listen(filledFor(call, plan, line), until, listener);
+  session.close();
+  return reply;
 }

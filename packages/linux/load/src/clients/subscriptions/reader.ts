@@ -52,7 +52,8 @@ export class Reader {
     const { feed, cursor, habit, number: client } = this;
     const targets = feed.targetsOf('subscribe');
     const target = targets[this.targetIndex % targets.length];
-    for (const all: ClientOperation[] = []; ; yield* runtime.sleep(MICROSECOND)) {
+    const all: ClientOperation[] = [];
+    for (;;) {
       all.push(yield* new OpenSubscription(runtime, feed, cursor, { ...terms, client, habit, target }).run());
       const { hasExpired, oldest } = all.at(-1)!.subscription!;
       const hasPredecessor = oldest !== undefined && feed.canCount(oldest) && Number(/\d+$/.exec(oldest)) > 0;
@@ -60,6 +61,8 @@ export class Reader {
       if (!hasExpired || next === undefined || next === cursor.position || cursor.passed.has(next)) return all;
       cursor.passed.add(cursor.position);
       cursor.position = next;
+      cursor.isIdReset = false;
+      yield* runtime.sleep(MICROSECOND);
     }
   }
 
