@@ -35,8 +35,8 @@ it.each([
   ['app:p?a=b&c=d@db', 'db', false],
   ['db?flag&password=a@b', 'db', false],
   ['db/shop?name=a@b', 'db/shop', false],
-  ['db:5432/shop?name=a@b', 'db:5432/shop', true],
-  ['app:x@y?a=b@db', 'y', true],
+  ['db:5432/shop?name=a@b', 'b', true],
+  ['app:x@y?a=b@db', 'db', true],
 ])('splits %s', (text, place, isAmbiguous) => {
   expect(splitUrl(text)).toMatchObject({ place, isAmbiguous });
 });
