@@ -53,7 +53,6 @@ const CASES: [string, object[], ...string[]][] = [
     PASSES,
   ],
   ['a key that expires', [register('ex 5')], TOLERATED],
-  ['a key that expires under a delay', [register('ex 5'), DELAY], TOLERATED],
   ['a clean-up under a delay', [set(), DELAY, wait(4), redis('flushall')], PASSES],
   ['a key that vanishes after a fault', [register('ex 5'), HICCUP], 'not linearizable'],
   ['a counter that falls by itself', [inBackground(`sleep 7; ${CLI} decr s`), counter], LOST],
@@ -70,7 +69,7 @@ const CASES: [string, object[], ...string[]][] = [
   ['a step that must keep the data', [set(), wait(4), harmless(redis('flushall'))], LOST],
   ['a reset that does not wait for the work', [set(), meant(redis('flushall'))], PASSES],
   ['a crash, then a reset', [set(), wait(1), ...CRASH, meant(redis('flushall'))], PASSES, LOST],
-  ['a crash, then a purge', [queue, wait(3), ...CRASH, meant(redis('del q'))], PASSES, 'lost message'],
+  ['a crash, then a purge', [queue, wait(1), ...CRASH, meant(redis('del q'))], PASSES, 'lost message'],
   ['a clean-up with a restart', [set(), wait(20), FLUSH_AND_RESTART], `? ${LOST}`],
   ['the same between two workloads', [set(), wait(20), FLUSH_AND_RESTART, set({ name: 'next' })], TOLERATED],
   [

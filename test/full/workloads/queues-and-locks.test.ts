@@ -124,8 +124,8 @@ describe('a queue', () => {
       { host1: 'docker rm -f doomed stopped' },
     );
     expect(verdicts).toEqual({
-      ended: like(/^✗ no final read/),
-      silent: like(/^✗ no final read/),
+      ended: like(/^\? no final read/),
+      silent: like(/^\? no final read/),
       refused: like(/^✗ nothing succeeded/),
     });
   });

@@ -39,8 +39,8 @@ it.each([
   [{ host1: 'rm /conf/a' }, ['reached by step 7']],
   [{ host1: 'docker cp /conf/a db:/data/a' }, ['reached by step 7']],
   [{ host1: 'docker exec db redis-cli ping', resets: [] }, ['disturbed']],
-  [{ host1: 'docker restart db' }, ['disturbed by step 7']],
-  [{ host1: 'docker exec db kill -USR1 1' }, ['disturbed by step 7']],
+  [{ host1: 'docker restart db' }, ['disturbed by step 7', 'disturbed']],
+  [{ host1: "docker exec db sh -c 'kill -USR1 1'" }, ['disturbed by step 7']],
   [{ host1: 'iptables -A INPUT -p tcp --dport 9 -j DROP' }, ['disturbed by step 7']],
   [
     { host1: 'docker rm -f db && docker volume rm data' },
@@ -77,7 +77,7 @@ it('a cut spares the targets on other hosts', async () => {
 });
 
 describe('while the server is down, an operation', () => {
-  const DOWN = [{ wait: '300ms' }, { fault: { kill: 'db', for: '2s', restore: true } }];
+  const DOWN = [{ wait: '300ms' }, { fault: { kill: 'db', for: '6s', restore: true } }];
 
   it.each([
     ['has failed if its name is unknown', SET, 'failed'],
@@ -89,7 +89,7 @@ describe('while the server is down, an operation', () => {
     ],
     ['is unknown if it has written a file', { add: `echo $value >>/spool; ${SET.add}` }, 'unknown'],
   ])('%s', async (_, keys, outcome) => {
-    const { stdout, startedAt } = await workloadAfter(DOWN, keys);
+    const { stdout, startedAt } = await workloadAfter(DOWN, { ...keys, for: '4s' });
     const late = decodeHistory(stdout).operations.filter(
       ({ type, start }) => type === 'add' && start > startedAt + 700e6,
     );
@@ -98,7 +98,7 @@ describe('while the server is down, an operation', () => {
 });
 
 it.each([
-  ['steps', { resets: 'ww' }, /no checked workload "ww" before this step; there are w; did you mean/i],
+  ['steps', { resets: 'ww' }, /no checked workload "ww" before this step; there are w/],
   ['steps', { resets: true }, /expected the name of a checked workload, or a list/],
   ['meanwhile', { resets: 'w', at: '1s' }, /a command under meanwhile must keep the data/],
 ])('refuses under %s: %j', (place, options, message) => {

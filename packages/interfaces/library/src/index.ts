@@ -7,7 +7,7 @@ export type { Experiment, ExploreOptions, ExploreOutcome, Finding, UndecidedRuns
 export type { Fault, Names, Share } from './fault-type.js';
 export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './lab.js';
-export type { Host } from './host.js';
+export type { CommandOptions, Host } from './host.js';
 export type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 export type { Lab } from './lab.js';
 export type { TimeDistribution } from './capacity.js';

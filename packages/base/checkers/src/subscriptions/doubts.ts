@@ -2,6 +2,7 @@
 // up, and a reader that was refused to the end.
 
 import type { SideEffect } from '../aftermath/circumstances.js';
+import { followsWork } from '../aftermath/key-history.js';
 import type { ClientHistory, ClientOperation } from '../history.js';
 import { type Doubt, type Verdict, undecided } from '../verdict.js';
 import { laggingReadersOf } from './check.js';
@@ -22,7 +23,7 @@ export function weighFeed(
     const { anomaly } = refused.length === 0 ? result : judgeAs(refused, { phase: 'final', outcome: 'ok' });
     return anomaly === undefined ? result : undecided(anomaly, doubtOfRefusal(refused[0]!));
   }
-  const finals = history.operations.filter(({ phase, outcome }) => phase === 'final' && outcome === 'ok');
+  const finals = history.operations.filter(isAcceptedFinal);
   const hungUp = finals.filter(({ subscription }) => subscription?.hasHungUp);
   const cutOff = onCutOffMembers(history, finals, sideEffects);
   if (hungUp.length + cutOff.length === 0) return result;
@@ -31,14 +32,20 @@ export function weighFeed(
   return undecided(result.anomaly, hungUp.length > 0 ? doubtOfHangUp(hungUp[0]!) : doubtOfCutOff(cutOff[0]!));
 }
 
-/** The last attempt of each reader none of whose final subscriptions was accepted. Auditors keep a final one. */
+/** The last attempt of each reader none of whose final subscriptions was accepted. A silent auditor is no such reader. */
 function lastRefusalsOf({ operations }: ClientHistory): ClientOperation[] {
-  const ended = new Set(operations.filter(({ phase }) => phase === 'final').map(({ client }) => client));
-  const attempts = operations.filter(
-    ({ subscription, phase, client }) => subscription && phase === 'repeated' && !ended.has(client),
-  );
-  return [...new Map(attempts.map((each) => [each.client, each])).values()].filter(({ outcome }) => outcome !== 'ok');
+  const workers = workersOf(operations);
+  const attempts = operations.filter((each) => each.subscription && followsWork(each) && workers.has(each.client));
+  const ended = new Set(attempts.filter(isAcceptedFinal).map(({ client }) => client));
+  const lastAttempts = new Map(attempts.filter(({ client }) => !ended.has(client)).map((each) => [each.client, each]));
+  return [...lastAttempts.values()].filter(({ outcome }) => outcome !== 'ok');
 }
+
+const isAcceptedFinal = ({ phase, outcome }: ClientOperation): boolean => phase === 'final' && outcome === 'ok';
+
+/** The other readers are auditors, which begin after the work and stay on one member. */
+const workersOf = (operations: readonly ClientOperation[]): Set<number> =>
+  new Set(operations.filter(({ phase }) => phase === undefined).map(({ client }) => client));
 
 /** The final subscriptions that lag on a member whose traffic a fault still kept from it, while another had all. */
 function onCutOffMembers(
@@ -46,8 +53,7 @@ function onCutOffMembers(
   finals: readonly ClientOperation[],
   sideEffects: readonly SideEffect[],
 ): ClientOperation[] {
-  // An auditor is a reader that begins after the work, and stays on one member.
-  const workers = new Set(operations.filter(({ phase }) => phase === undefined).map(({ client }) => client));
+  const workers = workersOf(operations);
   const audits = finals.filter(({ client }) => !workers.has(client));
   const blocked = audits.filter(({ client, target = '', end }) => {
     const { start } = operations.find((each) => each.client === client)!;

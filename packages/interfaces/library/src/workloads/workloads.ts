@@ -193,8 +193,11 @@ export class Workloads {
 
   /** Those that have done their work and have a read. After a failure the test has its answer, so there are none. */
   private idle(reads = ['read']): Workload[] {
-    const canRead = ({ plan, run }: Clients): boolean =>
-      run.partCount > 0 && plan.operations.some(({ type }) => reads.includes(type));
+    const awaitsHealing = ({ plan, run }: Clients): boolean =>
+      this.lab.faultEnds().length > 0 && this.now > (run.calibratedAt ?? run.startedAt) + plan.forNs;
+    const canRead = (clients: Clients): boolean =>
+      (clients.run.partCount > 0 || awaitsHealing(clients))
+      && clients.plan.operations.some(({ type }) => reads.includes(type));
     return this.hasFailed ? [] : this.all.filter(({ clients, isOver }) => !isOver && canRead(clients));
   }
 

@@ -81,7 +81,7 @@ class Ending {
   /** A test has no known last step, so its clients settle at once, and again on order. They end with the lab. */
   *serveOrders(test: ScenarioLink): Operation<never> {
     for (;;) {
-      this.report(yield* this.settle(), true);
+      this.report(yield* this.settle(() => this.serveOneRead(test)), true);
       yield* this.runtime.closeSessions?.() ?? [];
       while ((yield* test.awaitOrder(NEVER)) === 'read') {
         yield* this.readAgain();
@@ -90,11 +90,15 @@ class Ending {
     }
   }
 
-  *settle(): Operation<Unfinished | undefined> {
+  *settle(duringFaults?: () => Operation<void>): Operation<Unfinished | undefined> {
     const { workers } = this;
-    yield* awaitHealing(this.runtime);
+    yield* awaitHealing(this.runtime, duringFaults);
     const idle = workers.insistOnChange && (yield* workers.insistOnChange(() => false));
     return idle ?? (workers.finalReads && (yield* workers.finalReads.settle(() => this.report(), workers.prepare)));
+  }
+
+  private *serveOneRead(test: ScenarioLink): Operation<void> {
+    if ((yield* test.awaitOrder(RETRY_NS)) === 'read') yield* this.readAgain();
   }
 
   private *readAgain(): Operation<void> {
