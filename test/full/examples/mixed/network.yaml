@@ -16,6 +16,7 @@ steps:
   - workload: { name: visitors, from: router, to: "http://host1/", arrivals: poisson, rate: 5/s, for: 1s }
   - fault: { delay: 10ms, for: 500ms }
   - host2: iperf3 -c 192.168.65.11 -n 20K -l 10K
+  - { host1: docker exec db redis-cli client kill type pubsub, resets: [news] }
   - host1: docker exec db redis-cli flushdb
 measure:
   queue: { link: [host2, host1], take: queue, at-most: 1 }
