@@ -33,7 +33,9 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
       detail: `${anomaly.kind}: ${anomaly.detail}`,
       ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
       ...(at === undefined ? {} : { at }),
-      ...(anomaly.operations.length === 0 ? {} : { anomaly: withFaults(anomaly, result!, scenario, results) }),
+      ...(anomaly.operations.length > 0 && {
+        anomaly: withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
+      }),
     };
   });
 }
@@ -77,15 +79,20 @@ function anomalyWithoutHistory(result: StepResult | undefined): Anomaly | undefi
   return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };
 }
 
+/** The indexes of the steps that disturbed the servers. An undecided check also shows those that only reached them. */
+const suspectsOf = (workload: StepResult, results: readonly StepResult[], isUndecided: boolean): Set<number> =>
+  new Set(
+    sideEffectsOf(workload, results).flatMap(({ kind, index }) =>
+      kind === 'reached' && !isUndecided ? [] : (index ?? []),
+    ),
+  );
+
 function withFaults(
   anomaly: Anomaly,
-  workload: StepResult,
+  suspects: ReadonlySet<number>,
   scenario: Scenario,
   results: readonly StepResult[],
 ): Anomaly {
-  const disturbers = new Set(
-    sideEffectsOf(workload, results).flatMap(({ kind, index }) => (kind === 'reached' ? [] : index)),
-  );
   const first = anomaly.operations[0]!.start;
   const last = Math.max(...anomaly.operations.map(({ end }) => end));
   const faults = results
@@ -98,7 +105,7 @@ function withFaults(
         step.kind === 'command'
         && step.workload === undefined
         && !step.command.startsWith('docker run ')
-        && (index >= scenario.steps.length || disturbers.has(index));
+        && (index >= scenario.steps.length || suspects.has(index));
       return isFault ? [{ text: `${step.host} $ ${step.command}`, from, until: endedAt }] : [];
     })
     .filter(({ from, until }) => from <= last && until >= first - LOOK_BACK_NS)
@@ -106,6 +113,6 @@ function withFaults(
   // The earliest ones within the anomaly's time matter most: a final read may come long after the loss.
   const surplus = Math.max(0, faults.length - FAULTS_MAX);
   const skipped = Math.min(surplus, faults.filter(({ until }) => until < first).length);
-  const others = anomaly.others?.map((each) => withFaults(each, workload, scenario, results));
+  const others = anomaly.others?.map((each) => withFaults(each, suspects, scenario, results));
   return { ...anomaly, faults: faults.slice(skipped, skipped + FAULTS_MAX), ...(others && { others }) };
 }
