@@ -1,4 +1,5 @@
-import { type Behaviour, Machine } from './machine.js';
+import type { Behaviour } from './behaviour.js';
+import { Machine } from './machine.js';
 import { defineLab, type LabSpec } from './lab.js';
 import type { AnyRecord } from './schema.js';
 import type { Envelope } from './record.js';

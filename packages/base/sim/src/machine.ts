@@ -3,6 +3,7 @@
 
 import { Agenda, RANK, type Handler, type Ticket } from './agenda.js';
 import { BrokenAssertion, assert, broken } from './assert.js';
+import type { Behaviour } from './behaviour.js';
 import { inCalendarOf } from './calendar.js';
 import { CaveatLog, reportCaveat, withCaveatLog } from './caveat.js';
 import { type ContainedFailure, contained, reportFailure, whileListening } from './containment.js';
@@ -15,18 +16,6 @@ import { isSeedChanged } from './seed.js';
 import { SPIN_GAP_NS, SPIN_STEPS, SpinWatch } from './spin-watch.js';
 import type { SimTime } from './time.js';
 import { WrongClock } from './wrong-clock.js';
-
-/** What a node does with what reaches it, and how an event changes its tables. */
-export interface Behaviour {
-  /** The first thing a run does, at time 0: the state a freshly booted machine comes up with. */
-  boot(): void;
-  onInput(body: AnyRecord): void;
-  onEnvelope(envelope: Envelope): void;
-  /** Applies one event, which happened at `at`, to the tables: total, trivial, the only writer of tables. */
-  evolve(event: AnyRecord, at: SimTime): void;
-  /** Whether an input or a message is for what is around the machine, and acts also while that stands still. */
-  isOutside?(body: AnyRecord): boolean;
-}
 
 /** What a part of a node asks of its machine. */
 export type MachinePort = Pick<Machine, 'lab' | 'index' | 'name' | 'now' | 'cause' | 'emit' | 'send' | 'schedule' |

@@ -23,6 +23,10 @@ export interface PidEntry {
   seen(): SeenProcess;
 }
 
+/** Signal 0 only probes, and a namespace's first process cannot be killed from inside it. */
+export const isDeliverable = (signal: Signal | 0, target: PidEntry): signal is Signal =>
+  signal !== 0 && !(target.pid === 1 && signal === 'SIGKILL');
+
 /** A namespace with more processes than this uses a map. */
 const FEW = 16;
 

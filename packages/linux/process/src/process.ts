@@ -15,7 +15,7 @@ import { SystemFiles } from './files.js';
 import type { ProcessControl } from './guest/control.js';
 import type { Ending } from './guest/runtime.js';
 import { locate, searchPlaceOf } from './loader.js';
-import type { PidNamespace } from './pid-namespace.js';
+import { type PidNamespace, isDeliverable } from './pid-namespace.js';
 import { type FinishedChild, PresentMoment, type StopRule } from './present-moment.js';
 import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
 import { seenProcess, type SeenProcess } from './proc-pid.js';
@@ -305,8 +305,7 @@ export class Process extends ObservedProcess implements ProcessControl, Child, W
   kill(pid: number, signal: Signal | 0): boolean {
     const targets = this.start.pids.targets(pid, this);
     for (const target of targets) {
-      // A namespace's first process cannot be killed from inside it (pid_namespaces(7)).
-      if (signal === 0 || (target.pid === 1 && signal === 'SIGKILL')) continue;
+      if (!isDeliverable(signal, target)) continue;
       if (target instanceof Process && target.tracer !== this.tracer) this.tracer?.note('signalled');
       // Delivery comes later in this moment, because the signal may end the sender.
       this.waiting.soon(() => target.deliver(signal));

@@ -32,7 +32,7 @@ export function weighFeed(
   return undecided(result.anomaly, hungUp.length > 0 ? doubtOfHangUp(hungUp[0]!) : doubtOfCutOff(cutOff[0]!));
 }
 
-/** The last attempt of each reader none of whose final subscriptions was accepted. A silent auditor is no such reader. */
+/** The last attempt of each reader none of whose final subscriptions was accepted. Auditors do not count. */
 function lastRefusalsOf({ operations }: ClientHistory): ClientOperation[] {
   const workers = workersOf(operations);
   const attempts = operations.filter((each) => each.subscription && followsWork(each) && workers.has(each.client));

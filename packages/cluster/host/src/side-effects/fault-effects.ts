@@ -46,7 +46,7 @@ export class FaultEffects {
     if (dropsAll || run >= BLOCKING_RUN) this.recordOnce(rule, 'blocked', nodes);
   }
 
-  /** A frame is about to cross the underlay. Lookups, ARP and a swarm's own messages join all nodes, and do not count. */
+  /** A frame crosses the underlay. Lookups, ARP and a swarm's own messages join all nodes, and do not count. */
   noteFrame(origin: number, target: number, body: AnyRecord & { readonly frame: Frame }, tunnelPort: number): void {
     const { nodes } = this.machine.lab;
     const pair = origin * nodes.length + target;

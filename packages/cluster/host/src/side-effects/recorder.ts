@@ -43,7 +43,7 @@ export class SideEffectRecorder implements TracingPort {
   /** Undefined until a workload asks. */
   faults: FaultEffects | undefined = undefined;
   private servers: Servers | undefined = undefined;
-  /** The open calls' latest requests to the engine, by their causes. The engine's later steps keep a request's cause. */
+  /** The open calls' latest requests to the engine, by their causes. The engine's later steps keep that cause. */
   private readonly requests = new Map<string, { readonly call: number; readonly at: SimTime }>();
   /** By the id of an exec, or of a container that a command has created and that is no server. */
   private readonly tracers = new Map<string, CommandTracer>();

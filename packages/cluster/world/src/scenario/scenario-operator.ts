@@ -1,31 +1,20 @@
 // A scenario as an operator: takes one step after the other, carries calls to hosts and answers back, judges what came.
 // It sits one hop of the underlay away from every host: whatever it orders arrives no sooner than that.
 
-import { type AnyRecord, NEVER, SECOND, type HistoryRecord, type SimTime, Underlay, assert } from '@netreel/sim';
+import { NEVER, SECOND, type HistoryRecord, type SimTime, Underlay, assert } from '@netreel/sim';
 import { hostFileChange, lineWith } from '@netreel/host';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
 import { WorkloadRun, WorkloadRunner } from '../workloads/runner.js';
-import type { Author } from '../workloads/side-effect-log.js';
 import { complaintsAbout } from './expect.js';
 import { FinalReadOrders, type RunningWorkload, endOfSteps, mustEnd } from './final-read-orders.js';
 import { LeaderFaults } from './leader-faults.js';
 import { RepeatedTests, awaitsTests } from './repeated-tests.js';
+import { type Running, limitOf } from './running-command.js';
 import { type CommandResult, type Session, openSession } from './session.js';
 import { type CommandStep, type FaultStep, type Scenario, type Step, type StepResult, isWorkload } from './spec.js';
+import { inputsOf } from './step-inputs.js';
 import { TypistFiles } from './typist-files.js';
-
-interface Running {
-  readonly step: CommandStep;
-  readonly index: number;
-  readonly node: number;
-  readonly startedAt: SimTime;
-  readonly author: Author;
-  /** Set for a checked workload. */
-  readonly checked: RunningWorkload | undefined;
-  readonly firstAt: SimTime;
-  readonly session: Session;
-}
 
 /** How long `within` waits before it asks again. */
 const RETRY_NS = SECOND;
@@ -256,26 +245,16 @@ export class ScenarioOperator implements Operator {
     let at = NEVER;
     if (this.running.size === 0) return at;
     for (const running of this.running.values()) {
-      if (mustEnd(running.step) && this.limitOf(running) < at) at = this.limitOf(running);
+      if (mustEnd(running.step)) at = Math.min(at, limitOf(running, this.scenario));
     }
     return at;
-  }
-
-  private limitOf({ startedAt, checked, step: { workload } }: Running): SimTime {
-    const { stepLimitNs } = this.scenario;
-    if (workload?.finalReadsNs !== undefined) {
-      const since = workload.calibrates && checked!.run.calibratedAt === undefined ? startedAt : checked!.orderedAt;
-      return since === undefined ? NEVER : since + stepLimitNs + workload.finalReadsNs;
-    }
-    return startedAt + stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
-      + 2 * (workload?.test?.timeoutNs ?? 0);
   }
 
   private giveUpOn(until: SimTime): void {
     const limitAt = this.limitAt();
     if (limitAt >= until) return;
     for (const running of [...this.running.values()]) {
-      if (!mustEnd(running.step) || this.limitOf(running) >= until) continue;
+      if (!mustEnd(running.step) || limitOf(running, this.scenario) >= until) continue;
       for (const [call, owner] of this.sessionOfCall) if (owner === running) this.sessionOfCall.delete(call);
       this.ended(running, { exit: -1, stdout: '', stderr: 'the step did not end within its limit\n' }, limitAt);
     }
@@ -323,28 +302,9 @@ export class ScenarioOperator implements Operator {
   }
 
   private carryOut(step: Step, index: number, at: SimTime, endedAt = at): void {
-    this.orderEverywhere(step, at);
+    if (step.kind === 'fault') this.finalReads.faultBegan(step);
+    for (const body of inputsOf(step, at)) this.scenario.lab.nodes.forEach((_, node) => this.order({ node, at, body }));
     this.report({ step, index, startedAt: at, endedAt, exit: 0, stdout: '', stderr: '', complaints: [] });
-  }
-
-  /** What a step orders that is no command. */
-  private orderEverywhere(step: Step, at: SimTime): void {
-    if (step.kind === 'seed') this.orderEverybody(at, { type: 'SeedChanged', seed: step.seed } as AnyRecord);
-    if (step.kind === 'fault') {
-      this.finalReads.faultBegan(step);
-      const until = step.forNs === undefined ? NEVER : at + step.forNs;
-      for (const rule of step.rules) {
-        this.orderEverybody(at, { type: 'FaultOrdered', rule: { ...rule, until } } as unknown as AnyRecord);
-      }
-    }
-    if (step.kind === 'lift') {
-      for (const id of step.ids) this.orderEverybody(at, { type: 'FaultLifted', id } as AnyRecord);
-    }
-  }
-
-  /** Faults are ordered of every node: whoever suffers none knows that there is one. */
-  private orderEverybody(at: SimTime, body: Order['body']): void {
-    this.scenario.lab.nodes.forEach((_, node) => this.order({ node, at, body }));
   }
 
   private begin(step: CommandStep, index: number, at: SimTime, firstAt: SimTime): void {
