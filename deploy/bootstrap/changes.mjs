@@ -1,4 +1,4 @@
-// The files that differ from a revision, committed or not.
+// The checkout's files, and those that differ from a revision, committed or not.
 
 import { spawnSync } from 'node:child_process';
 import { root } from './places.mjs';
@@ -9,6 +9,13 @@ export function changedFiles(revision) {
     ...pathsFromGit('diff', '--name-only', '--no-renames', '-z', revision, '--'),
     ...pathsFromGit('ls-files', '--others', '--exclude-standard', '-z'),
   ];
+}
+
+export function allFiles() {
+  const deleted = pathsFromGit('ls-files', '--deleted', '-z');
+  return pathsFromGit('ls-files', '--cached', '--others', '--exclude-standard', '-z').filter(
+    (file) => !deleted.includes(file),
+  );
 }
 
 function pathsFromGit(...words) {

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { lastRelease, withoutReleasePass } from '../../test/support/jest/results.cjs';
+import { lastRelease, withoutReleasePass } from '../../test/support/jest/passes.cjs';
 import { run } from './command.mjs';
 import { root, state } from './places.mjs';
 

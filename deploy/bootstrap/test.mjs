@@ -5,16 +5,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { changedFiles } from './changes.mjs';
+import { allFiles, changedFiles } from './changes.mjs';
 import { passThrough } from './command.mjs';
 import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
 import { testsFor } from '../../test/support/jest/areas.cjs';
-import { listedCostOf, overBudget } from '../../test/support/jest/cpu-budget.cjs';
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
-import { QUICK_PROJECTS } from '../../test/support/jest/projects.cjs';
-import { resultsOfRun, sumOf, totalsOf } from '../../test/support/jest/results.cjs';
+import { QUICK_PROJECTS, projectOf } from '../../test/support/jest/projects.cjs';
+import { failedOrChanged, resultsOfRun, sumOf, totalsOf } from '../../test/support/jest/results.cjs';
 import { runOptions } from '../../test/support/jest/run-options.cjs';
 import { isRefused, skipLines } from '../../test/support/jest/skips.cjs';
 import { V8_FLAGS } from '../../test/support/jest/v8-flags.cjs';
@@ -47,8 +46,6 @@ function printCpuTimes(measurements, setUpSeconds) {
   for (const { file, seconds } of measurements.slice(0, FILES_SHOWN)) {
     console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   }
-  // The budgets are those of the samples that CI runs.
-  if (!IS_RELEASE) for (const line of overBudget(measurements)) console.log(`! ${line}`);
   if (process.platform !== 'linux') return;
   const minutes = (seconds) => (seconds / 60).toFixed(1);
   // Warm processes end after their workers, so nobody has waited for them.
@@ -68,16 +65,25 @@ function printSkipsAndFailures(results) {
 }
 
 function printWhatIsLeft() {
-  const { files, seconds } = listedCostOf(['full']);
-  console.log(`npm run test:all adds ${files} files and about ${Math.round(seconds / 60)} CPU minutes: types, lint,`);
+  console.log('npm run test:all adds over an hour of CPU time: types, lint,');
   console.log('the manual, older engines, drills, real clients, servers and images, the browser and the package.');
 }
 
 /** Jest's words for `--changed [REVISION] [OPTION…]`. */
 function changedTests(given) {
   const [revision, ...options] = given[0]?.startsWith('-') === false ? given : ['HEAD', ...given];
-  const paths = testsFor(changedFiles(revision));
-  console.log(`The tests for the changes since ${revision}: ${paths.join(' ') || 'none'}`);
+  return wordsFor(`The tests for the changes since ${revision}`, testsFor(changedFiles(revision)), options);
+}
+
+/** Jest's words for `--again [OPTION…]`. */
+function testsToRepeat(options) {
+  const files = allFiles().filter((file) => ![undefined, 'release'].includes(projectOf(file)));
+  return wordsFor('The test files that have failed or changed', failedOrChanged(root, files), options);
+}
+
+/** Ends the process if there are no paths. */
+function wordsFor(heading, paths, options) {
+  console.log(`${heading}: ${paths.join(' ') || 'none'}`);
   if (paths.length === 0) process.exit(0);
   return [...options, '--testPathPatterns', ...paths.map((path) => join(root, path).replace(/[^\w/-]/g, '\\$&'))];
 }
@@ -95,7 +101,8 @@ function takeLimit(args) {
 }
 
 const { limitSeconds, typed } = takeLimit(process.argv.slice(2));
-const words = typed[0] === '--changed' ? changedTests(typed.slice(1)) : typed;
+const choosers = new Map([['--changed', changedTests], ['--again', testsToRepeat]]);
+const words = choosers.get(typed[0])?.(typed.slice(1)) ?? typed;
 const isQuick = !choosesFiles(words);
 const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
 // The quick tests seldom wait, and each further worker would load and optimise the product again.

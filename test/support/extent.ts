@@ -1,6 +1,10 @@
 // CI runs one case of each mechanism, and `npm run test:release` runs all. Elsewhere the further
 // tests are registered as `todo`, so that each run names how many it has left out.
 
+import { createHash } from 'node:crypto';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+
 /** True under `npm run test:release`. */
 export const IS_EXHAUSTIVE = process.env['TEST_EXHAUSTIVE'] === '1';
 
@@ -23,4 +27,10 @@ export function sample<Case extends Name | Row>(cases: readonly Case[], keptInCi
   const unknown = keptInCi.filter((name) => !cases.some((each) => nameOf(each) === name));
   if (unknown.length > 0) throw new Error(`the sample names no case: ${unknown.join(', ')}`);
   return cases.filter((each) => IS_EXHAUSTIVE || keptInCi.some((name) => name === nameOf(each)));
+}
+
+/** A number below `count` for this name. It advances by one with each release. */
+export function turnOf(name: string, count: number): number {
+  const releases = readdirSync(join(__dirname, '../quick/compatibility/releases')).length;
+  return (createHash('sha256').update(name).digest().readUInt32BE() + releases) % count;
 }

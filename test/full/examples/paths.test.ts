@@ -1,4 +1,4 @@
-// Scenarios that mix many features have one result on every path. `test/release/paths` takes the examples.
+// Scenarios that mix many features have one result on every path. `test/release/paths` gives each example one path.
 
 import { MIXED, describePaths, scenariosIn } from './paths.js';
 

@@ -1,4 +1,4 @@
-// Sends scenarios through every path that executes them, and compares each result with that of one process.
+// Sends scenarios through the paths that execute them, and compares each result with that of one process.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
 import { Cluster, describeWithServers } from '../../support/cluster.js';
 import { type Ended, ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { turnOf } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';
 import { Started, stopAll } from '../workers/processes.js';
 import { FINDINGS } from './findings.js';
@@ -86,6 +87,12 @@ const PATHS: Readonly<Record<string, (subject: Subject) => Promise<void>>> = {
   },
 };
 
+/** A mixed scenario takes all paths. An example takes one, and the next one after each release. */
+function pathsOf(file: string): string[] {
+  const names = Object.keys(PATHS);
+  return file.startsWith(MIXED) ? names : [names[turnOf(file, names.length)]!];
+}
+
 /** `files` count from the repository's root. */
 export function describePaths(files: readonly string[]): void {
   describeWithServers('as in one process', () => {
@@ -112,7 +119,7 @@ export function describePaths(files: readonly string[]): void {
       });
       afterAll(() => rmSync(homes, { recursive: true, force: true }));
 
-      it.each(Object.entries(PATHS))('%s', (_, follow) => follow(subject), PATH_LIMIT_MS);
+      it.each(pathsOf(file))('%s', (name) => PATHS[name]!(subject), PATH_LIMIT_MS);
     });
   });
 }

@@ -1,4 +1,4 @@
-// The anomalies of real servers have one result on every path.
+// The anomalies of real servers have the result of one process on another path.
 
 import { IMAGES, describePaths } from '../../full/examples/paths.js';
 

@@ -1,4 +1,4 @@
-// The experiments that need no image have one result on every path.
+// The experiments that need no image have the result of one process on another path.
 
 import { IMAGES, describePaths, scenariosIn } from '../../full/examples/paths.js';
 

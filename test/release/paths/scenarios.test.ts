@@ -1,4 +1,4 @@
-// The tour, the shop and the files of `scenarios` have one result on every path.
+// The tour, the shop and the files of `scenarios` have the result of one process on another path.
 
 import { describePaths, scenariosIn } from '../../full/examples/paths.js';
 

@@ -1,4 +1,4 @@
-// The experiments on real servers have one result on every path.
+// The experiments on real servers have the result of one process on another path.
 
 import { IMAGES, describePaths, scenariosIn } from '../../full/examples/paths.js';
 

@@ -1,4 +1,4 @@
-// The trials of real images have one result on every path.
+// The trials of real images have the result of one process on another path.
 
 import { IMAGES, TRIALS, describePaths } from '../../full/examples/paths.js';
 

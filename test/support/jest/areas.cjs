@@ -39,6 +39,7 @@ const AREAS = {
   'full/docs': ['docs', 'README.md', 'packages/interfaces/cli/src/program'],
   'full/e2e': [
     'packages/interfaces/cli',
+    'packages/chaos/explore',
     'packages/io/runtime',
     'packages/io/native',
     'packages/labs/lab',
@@ -70,6 +71,7 @@ const AREAS = {
   'full/project': [
     'packages/chaos/project',
     'packages/chaos/init',
+    'packages/chaos/explore',
     'packages/chaos/drill/src/observe',
     'packages/chaos/drill/src/plan',
   ],
@@ -86,7 +88,7 @@ const AREAS = {
   'full/servers': ['packages/linux/servers'],
   'full/sites': ['packages/cluster/host/src/sites', 'packages/cluster/host/src/control'],
   'full/supervisor': ['packages/guests/supervisor', 'packages/io/native'],
-  'full/workers': ['packages/chaos/queue', 'packages/labs/run-store', 'deploy/workers'],
+  'full/workers': ['packages/chaos/queue', 'packages/chaos/explore', 'packages/labs/run-store', 'deploy/workers'],
   'full/workloads': ['packages/linux/load', 'packages/base/checkers'],
 };
 

@@ -3,12 +3,17 @@
 
 const { relative } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
-const { LISTED_SECONDS } = require('./cpu-budget.cjs');
+const LISTED_SECONDS = require('./cpu-seconds.json');
 
-const secondsOf = ({ path, context }) => LISTED_SECONDS[relative(context.config.rootDir, path)] ?? 0;
+/** A file that is newer than the list starts before the many short ones. */
+const UNLISTED_SECONDS = 10;
 
-module.exports = class extends Sequencer {
+module.exports = class LongestFirst extends Sequencer {
+  listedSecondsOf({ path, context }) {
+    return LISTED_SECONDS[relative(context.config.rootDir, path)] ?? UNLISTED_SECONDS;
+  }
+
   sort(tests) {
-    return [...super.sort(tests)].sort((one, other) => secondsOf(other) - secondsOf(one));
+    return [...super.sort(tests)].sort((one, other) => this.listedSecondsOf(other) - this.listedSecondsOf(one));
   }
 };

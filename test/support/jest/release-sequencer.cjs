@@ -3,9 +3,8 @@
 'use strict';
 
 const { relative } = require('node:path');
-const { LISTED_SECONDS } = require('./cpu-budget.cjs');
 const LongestFirst = require('./longest-first.cjs');
-const { isWholePass, latestByFile, readResults, releasePasses } = require('./results.cjs');
+const { readPasses } = require('./passes.cjs');
 
 /** An estimate for files that never passed: they run more cases than are listed, on cores that workers share. */
 const WALL_SECONDS_PER_LISTED = 3;
@@ -15,23 +14,21 @@ module.exports = class ReleaseSequencer extends LongestFirst {
     super(options);
     this.root = options.globalConfig.rootDir;
     this.workers = options.globalConfig.maxWorkers;
-    this.results = readResults(this.root);
+    this.passes = readPasses(this.root);
   }
 
   sort(tests) {
-    const passes = releasePasses(this.results);
-    const passedMs = ({ path }) => passes.get(relative(this.root, path))?.endedMs ?? 0;
+    const passedMs = ({ path }) => Date.parse(this.passes.get(relative(this.root, path))?.time) || 0;
     const ordered = super.sort(tests).sort((one, other) => passedMs(one) - passedMs(other));
     return this.fitting(ordered, Number(process.env.TEST_LIMIT_SECONDS ?? Infinity));
   }
 
   fitting(tests, limitSeconds) {
-    const measured = latestByFile(this.results.filter((result) => result.isExhaustive && isWholePass(result)));
     const busySeconds = Array.from({ length: this.workers }, () => 0);
     const chosen = [];
     for (const test of tests) {
       const file = relative(this.root, test.path);
-      const seconds = measured.get(file)?.wallSeconds ?? WALL_SECONDS_PER_LISTED * (LISTED_SECONDS[file] ?? 0);
+      const seconds = Number(this.passes.get(file)?.seconds ?? WALL_SECONDS_PER_LISTED * this.listedSecondsOf(test));
       if (seconds > limitSeconds) process.stderr.write(`${file} needs --minutes ${Math.ceil(seconds / 60)} or more\n`);
       const worker = busySeconds.indexOf(Math.min(...busySeconds));
       if (busySeconds[worker] + seconds > limitSeconds) continue;

@@ -1,17 +1,20 @@
-// A jest reporter that keeps each file's result and cost as soon as the file has ended.
+// A jest reporter that keeps each file's result and cost as soon as the file has ended, and the passes of
+// `test:release`.
 'use strict';
 
 const { relative } = require('node:path');
 const { measurementOf } = require('./cpu-time.cjs');
-const { appendResult, lastRelease } = require('./results.cjs');
+const { currentCommit, lastRelease, setPass } = require('./passes.cjs');
+const { appendResult } = require('./results.cjs');
 const { countReleaseOnly, isRefused, skipsOf } = require('./skips.cjs');
 
 module.exports = class ResultsReporter {
   cpuLog = process.env.TEST_CPU_LOG;
+  isExhaustive = process.env.TEST_EXHAUSTIVE === '1';
 
   constructor({ rootDir, testNamePattern }) {
     this.root = rootDir;
-    this.version = lastRelease(rootDir);
+    this.commit = this.isExhaustive ? currentCommit(rootDir) : undefined;
     this.hasNamePattern = Boolean(testNamePattern);
   }
 
@@ -19,13 +22,11 @@ module.exports = class ResultsReporter {
     const file = relative(this.root, path);
     // A name pattern skips all other tests.
     const skips = this.hasNamePattern ? [] : skipsOf(file, testResults);
-    appendResult(this.root, {
+    const result = {
       file,
       run: process.env.TEST_RUN,
       endedMs: Date.now(),
-      version: this.version,
-      nodeMajor: parseInt(process.versions.node),
-      isExhaustive: process.env.TEST_EXHAUSTIVE === '1',
+      isExhaustive: this.isExhaustive,
       isWhole: !this.hasNamePattern && skips.every(({ reason }) => reason !== undefined),
       passed: numPassingTests,
       // An error outside the tests, as when the file cannot be loaded, counts as one failure.
@@ -34,6 +35,16 @@ module.exports = class ResultsReporter {
       releaseOnly: countReleaseOnly(testResults),
       wallSeconds: perfStats.runtime / 1000,
       cpuSeconds: measurementOf(this.cpuLog, path)?.seconds,
-    });
+    };
+    appendResult(this.root, result);
+    if (this.isExhaustive) this.keepPass(result);
+  }
+
+  keepPass({ file, failed, isWhole, endedMs, wallSeconds }) {
+    const { root, commit } = this;
+    const time = new Date(endedMs).toISOString();
+    if (failed > 0) setPass(root, file, undefined);
+    else if (isWhole)
+      setPass(root, file, { commit, time, release: lastRelease(root), seconds: Math.ceil(wallSeconds) });
   }
 };

@@ -1,13 +1,10 @@
 // The results of test files, kept from run to run. Each is appended as a line of JSON when its file has ended.
 'use strict';
 
-const { appendFileSync, existsSync, mkdirSync, readFileSync } = require('node:fs');
+const { appendFileSync, existsSync, mkdirSync, readFileSync, statSync } = require('node:fs');
 const { dirname, join, resolve } = require('node:path');
 
 const resultsFile = (root) => resolve(root, process.env.TEST_RESULTS || '.netreel/test-results.jsonl');
-
-/** The version in package.json, which is that of the last release. */
-const lastRelease = (root) => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
 
 /** `results-reporter.cjs` has the fields. */
 function appendResult(root, result) {
@@ -34,19 +31,17 @@ const resultsOfRun = (root, run) => readResults(root).filter((result) => result.
 
 const latestByFile = (results) => new Map(results.map((result) => [result.file, result]));
 
-const isWholePass = ({ isWhole, failed }) => isWhole && failed === 0;
-
-/** By file, its latest pass with all cases, unless `test:release` has seen it fail since. */
-function releasePasses(results) {
-  const decisive = results.filter(({ isExhaustive, isWhole, failed }) => isExhaustive && (isWhole || failed > 0));
-  return new Map([...latestByFile(decisive)].filter(([, result]) => isWholePass(result)));
-}
-
-/** Those of the files that `test:release` has not passed since the last release. */
-function withoutReleasePass(root, files) {
-  const passes = releasePasses(readResults(root));
-  const version = lastRelease(root);
-  return files.filter((file) => passes.get(file)?.version !== version);
+/**
+ * Those of the test files that have failed, or have changed since they last ran. One that never ran counts as changed
+ * if it is newer than all results.
+ */
+function failedOrChanged(root, files) {
+  const results = readResults(root).filter(({ isWhole, failed }) => isWhole || failed > 0);
+  const latest = latestByFile(results);
+  return files.filter((file) => {
+    const { failed, endedMs, wallSeconds } = latest.get(file) ?? { ...results.at(-1), failed: 0 };
+    return failed > 0 || statSync(join(root, file)).mtimeMs > endedMs - 1000 * wallSeconds;
+  });
 }
 
 const sumOf = (results, field) => results.reduce((sum, result) => sum + result[field], 0);
@@ -57,15 +52,4 @@ function totalsOf(results, status) {
   return { passed, failed: Math.max(sumOf(results, 'failed'), status !== 0 || passed === 0 ? 1 : 0) };
 }
 
-module.exports = {
-  appendResult,
-  isWholePass,
-  lastRelease,
-  latestByFile,
-  readResults,
-  releasePasses,
-  resultsOfRun,
-  sumOf,
-  totalsOf,
-  withoutReleasePass,
-};
+module.exports = { appendResult, failedOrChanged, latestByFile, readResults, resultsOfRun, sumOf, totalsOf };

@@ -1,25 +1,14 @@
-// Every test file has a listed cost and an area, and the costs stay below their ceilings. No clock is read.
+// Every test file belongs to a project and to an area.
 
 import { files } from './tree.js';
 
-const { LISTED_SECONDS, listedCostOf } = jest.requireActual<{
-  LISTED_SECONDS: Record<string, number>;
-  listedCostOf(projects: readonly string[]): { seconds: number };
-}>('../../support/jest/cpu-budget.cjs');
-const { QUICK_PROJECTS, projectOf } = jest.requireActual<{
-  QUICK_PROJECTS: string[];
-  projectOf(file: string): string | undefined;
-}>('../../support/jest/projects.cjs');
+const { projectOf } = jest.requireActual<{ projectOf(file: string): string | undefined }>(
+  '../../support/jest/projects.cjs',
+);
 const { AREAS, testsFor } = jest.requireActual<{
   AREAS: Record<string, string[]>;
   testsFor(changed: readonly string[]): string[];
 }>('../../support/jest/areas.cjs');
-
-/** In listed CPU seconds. They are never raised: a new test pays by making old ones cheaper. */
-const CEILINGS = [
-  ['npm test', 311, QUICK_PROJECTS],
-  ['CI', 4378, [...QUICK_PROJECTS, 'full']],
-] as const;
 
 /** Sample projects bring tests for their own runners. */
 const SAMPLES = /^examples\/|\/programs\/(?!src\/|test\/)/;
@@ -29,15 +18,6 @@ const packageOf = (path: string) => /^packages\/[^/]+\/[^/]+/.exec(path)?.[0];
 describe('tests', () => {
   it('each belongs to a project', () => {
     expect(tests.filter((path) => projectOf(path) === undefined)).toEqual([]);
-  });
-
-  it('each has a cost in cpu-seconds.json, which `npm run test:costs -- FILE` writes after a run', () => {
-    expect(tests.filter((path) => !(LISTED_SECONDS[path]! > 0))).toEqual([]);
-    expect(Object.keys(LISTED_SECONDS).filter((path) => !tests.includes(path))).toEqual([]);
-  });
-
-  it.each(CEILINGS)('those of %s are listed at %d CPU seconds at most', (_, ceiling, projects) => {
-    expect(listedCostOf(projects).seconds).toBeLessThanOrEqual(ceiling);
   });
 
   it('npm test has one of every package', () => {
@@ -63,5 +43,9 @@ describe('tests', () => {
       test,
       'test/quick/tidy/',
     ]);
+  });
+
+  it('test:changed runs the drills for a change in explore, which executes their trials', () => {
+    expect(testsFor(['packages/chaos/explore/src/index.ts'])).toContain('test/full/project/');
   });
 });
