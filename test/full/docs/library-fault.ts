@@ -1,7 +1,7 @@
 // The source of the library's type `Fault`, from the shapes and descriptions of the table of fault kinds.
 
 import { faultShape } from '@netreel/scenario';
-import { signedDuration } from '../../../packages/labs/scenario/src/fault-keys.js';
+import { signedDuration } from '../../../packages/labs/scenario/src/faults/keys.js';
 import * as values from '../../../packages/labs/scenario/src/values.js';
 
 /** The members of Zod's definitions that tell what a shape accepts. */

@@ -9,8 +9,8 @@ import {
   PARAMETERS,
   PATTERNS_FOR_PROGRAMS,
   parametersOf,
-} from '../../../packages/labs/scenario/src/fault-kinds.js';
-import { SITE_PATTERNS } from '../../../packages/labs/scenario/src/fault-sites.js';
+} from '../../../packages/labs/scenario/src/faults/kinds.js';
+import { SITE_PATTERNS } from '../../../packages/labs/scenario/src/faults/sites.js';
 import { sourceOf, visit } from '../../quick/tidy/tree.js';
 import { code, escaped, table } from '../../support/markdown.js';
 

@@ -50,7 +50,7 @@ const AREAS = {
     'netreel',
   ],
   'full/examples': ['examples', 'packages/interfaces/library'],
-  'full/faults': ['packages/cluster/host/src/fault', 'packages/labs/scenario/src/fault'],
+  'full/faults': ['packages/cluster/host/src/fault', 'packages/labs/scenario/src/faults'],
   'full/files': ['packages/labs/share', 'packages/linux/process'],
   'full/fuzz': [
     'packages/base/wire',

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { withoutUndefined } from './checked.js';
 import { readDistribution } from './distribution/read.js';
 import { drawnTime } from './distribution/shape.js';
-import { unsyncedFate } from './fault-keys.js';
+import { unsyncedFate } from './faults/keys.js';
 import type { ScenarioSource } from './position.js';
 import { readSize } from './spelling.js';
 import { duration, text, whole } from './values.js';

@@ -6,9 +6,9 @@ import { type Budget, DRIVERS, OPERATION_KINDS, type WrittenStep, clusterOf, kin
 import { checked } from './checked.js';
 import { withDraws } from './draw.js';
 import { type ExploreShape, PATTERNS, exploreShape } from './explore-shape.js';
-import { FAULT_PATTERNS } from './fault-kinds.js';
-import type { KnownNodes } from './fault-row.js';
-import { SITE_PATTERNS, knownUnderlay } from './fault-sites.js';
+import { FAULT_PATTERNS } from './faults/kinds.js';
+import type { KnownNodes } from './faults/row.js';
+import { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
 import type { ScenarioSource } from './position.js';
 import { StepReader } from './read-step.js';
 import { checkHost, knownOf, scenarioOf } from './read.js';

@@ -2,8 +2,8 @@
 
 import { DRIVERS, OPERATION_KINDS, type Pattern } from '@netreel/world';
 import { z } from 'zod';
-import { FAULT_PATTERNS, PATTERNS_FOR_PROGRAMS } from './fault-kinds.js';
-import { SITE_PATTERNS } from './fault-sites.js';
+import { FAULT_PATTERNS, PATTERNS_FOR_PROGRAMS } from './faults/kinds.js';
+import { SITE_PATTERNS } from './faults/sites.js';
 import { duration, flag, names, oneOf, share, whole } from './values.js';
 
 /** All that `explore.kinds` can name. */

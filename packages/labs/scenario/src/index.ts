@@ -11,11 +11,11 @@ export {
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';
-export { faultError, rulesOf } from './fault-rules.js';
-export type { FaultError, KnownNodes, KnownUnderlay } from './fault-row.js';
-export { CONTAINER_KINDS, EFFECTS, type EffectName, PATTERNS_FOR_PROGRAMS } from './fault-kinds.js';
-export { faultShape } from './fault-shape.js';
-export type { FaultShape, WrittenFault } from './fault-shape.js';
+export { faultError, rulesOf } from './faults/rules.js';
+export type { FaultError, KnownNodes, KnownUnderlay } from './faults/row.js';
+export { CONTAINER_KINDS, EFFECTS, type EffectName, PATTERNS_FOR_PROGRAMS } from './faults/kinds.js';
+export { faultShape } from './faults/shape.js';
+export type { FaultShape, WrittenFault } from './faults/shape.js';
 export { HOSTS_MAX } from './hosts-max.js';
 export { maskedScenario, scenarioValues } from './masked.js';
 export { isCheckFile, ownCheck, ownModel } from './own-check.js';
@@ -38,9 +38,9 @@ export { type DateQuestion, type ProjectLayout, type ShareFolders, type WantedFo
 export { didYouMean } from './similar.js';
 export { readBandwidth, readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
-export { UPLOAD_PREFIX, type WrittenFile } from './upload-shape.js';
-export { testCommand } from './test-workload.js';
-export { mediaTypeOf } from './media-type.js';
+export { UPLOAD_PREFIX, type WrittenFile } from './workloads/upload-shape.js';
+export { testCommand } from './workloads/test-workload.js';
+export { mediaTypeOf } from './workloads/media-type.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';
 export { type ExploreShape, exploreShape } from './explore-shape.js';
@@ -50,8 +50,8 @@ export { composeElsewhere, hasUpgradeFrom, projectKeyOf, withUpgradeFrom } from 
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { OUTSIDE_HOST } from './outside/containers.js';
-export { withFinalReads } from './final-reads.js';
-export { hasOperations, readCheckedWorkload, readRequests } from './workload-shape.js';
+export { withFinalReads } from './workloads/final-reads.js';
+export { hasOperations, readCheckedWorkload, readRequests } from './workloads/shape.js';
 export {
   type Acceptance,
   DRILL_FAULT_NAMES,
@@ -69,8 +69,8 @@ export {
   type HarResponse,
   headerOf,
 } from './har/entry.js';
-export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';
-export { SECRETS_FILE, SECRET_PREFIX, readSecrets } from './secrets.js';
+export { REQUESTS_IN_SEQUENCE_MAX } from './workloads/request-shape.js';
+export { SECRETS_FILE, SECRET_PREFIX, readSecrets } from './workloads/secrets.js';
 export { readHar, readHarFile } from './har/read.js';
 export { authorityCertificate, issue } from './certificate/authority.js';
 export { privateCredentials } from './certificate/private.js';
@@ -78,7 +78,7 @@ export { harReaders } from './outside/recorded.js';
 export { swarmSteps } from './swarm/form.js';
 export { isHostName } from './host-shape.js';
 export { flag } from './values.js';
-export type { GroupServer } from './group-shape.js';
+export type { GroupServer } from './workloads/group-shape.js';
 export type { CellFailure } from './cell-shape.js';
 export { snapshotOf } from './compose/deploy.js';
 export {
@@ -94,10 +94,10 @@ export { isWithin } from './compose/host-paths.js';
 export { mayNameSecret, namesCredential, namesPassword, namesSecret, namesToken, wordsOf } from './secret-names.js';
 export type { Backup } from './backup-shape.js';
 export { NOT_FOUND_LOG, PROJECT_COPIES, SCRIPT_LOG, enterProjectLine } from './compose/script-folder.js';
-export { SITE_PATTERNS, knownUnderlay } from './fault-sites.js';
+export { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
 export { recordName } from './record-name.js';
 export { measuresNetwork, readLaterMeasures } from './measure/read.js';
 export { type Combination, type Sweep, combinationsOf, ignoredExperiment, sweptValues } from './sweep.js';
 export { evidenceKeys } from './evidence-shape.js';
 export { changeKeys } from './changes-shape.js';
-export { faultStepOf } from './fault-step.js';
+export { faultStepOf } from './faults/step.js';

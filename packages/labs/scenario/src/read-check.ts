@@ -10,7 +10,7 @@ import { isCheckFile } from './own-check.js';
 import type { ScenarioSource } from './position.js';
 import { type ScenarioShape, alwaysShape, happeningShape } from './shape.js';
 import { didYouMean } from './similar.js';
-import { availabilityOf } from './workload-shape.js';
+import { availabilityOf } from './workloads/shape.js';
 
 /** How long a check may be untrue after the last change, where the scenario does not say. */
 const AGREEMENT_NS = 10_000_000_000;

@@ -17,10 +17,10 @@ import { withCreatedFolders } from './compose/old-version.js';
 import { projectKeyOf } from './compose/shape.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
-import type { KnownNodes } from './fault-row.js';
+import type { KnownNodes } from './faults/row.js';
 import { withFormerMeaning } from './former-steps.js';
 import { labImagesOf, projectImages } from './lab-images.js';
-import { knownUnderlay } from './fault-sites.js';
+import { knownUnderlay } from './faults/sites.js';
 import { labOf } from './lab.js';
 import { readMeasures } from './measure/read.js';
 import { Mistakes } from './mistakes.js';
@@ -34,17 +34,17 @@ import { readAlways, readAvailability, readChecks, readHappening } from './read-
 import { describedInPlace, imageEntries } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { setUpOf, withImpliedKeys } from './set-up.js';
-import { SECRET_PREFIX, findSecret } from './secrets.js';
+import { SECRET_PREFIX, findSecret } from './workloads/secrets.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
-import { stormLimitOf } from './storm-limit.js';
+import { stormLimitOf } from './workloads/storm-limit.js';
 import { type Sweep, unpinned } from './sweep.js';
 import { isAbsent, readTextFile } from './text-file.js';
 import { withUnnamedHosts } from './unnamed-hosts.js';
-import { UPLOAD_PREFIX, readUpload } from './upload-shape.js';
+import { UPLOAD_PREFIX, readUpload } from './workloads/upload-shape.js';
 import { checkTotals } from './totals.js';
-import { poissonWorkloadsOf } from './workload-pace.js';
+import { poissonWorkloadsOf } from './workloads/pace.js';
 
 /** What is chosen for a scenario file from outside. */
 export interface FileChoices {

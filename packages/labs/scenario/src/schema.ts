@@ -1,13 +1,13 @@
 // The JSON Schema of scenario files, for editors: made from the same shapes that read them.
 
 import { z } from 'zod';
-import { OPERATION_KEYS } from './clients-plan.js';
+import { OPERATION_KEYS } from './workloads/clients-plan.js';
 import { upgradeShape } from './engine-shape.js';
-import { faultShape } from './fault-shape.js';
-import { operationShape } from './operation-shape.js';
-import { requestsShape } from './request-shape.js';
+import { faultShape } from './faults/shape.js';
+import { operationShape } from './workloads/operation-shape.js';
+import { requestsShape } from './workloads/request-shape.js';
 import { checkList, alwaysShape, happeningShape, lines, reachShape, scenarioShape, stepOptions } from './shape.js';
-import { visitShape, workloadShape } from './workload-shape.js';
+import { visitShape, workloadShape } from './workloads/shape.js';
 
 type JsonSchema = Record<string, unknown>;
 

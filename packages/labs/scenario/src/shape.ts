@@ -20,7 +20,7 @@ import { measuresShape } from './measure/shape.js';
 import { outsideShape } from './outside/shape.js';
 import { ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
 import { sharedStorageShape, swarmShape } from './swarm/shape.js';
-import { availabilityShape } from './workload-shape.js';
+import { availabilityShape } from './workloads/shape.js';
 
 const expectation = z.strictObject({
   exit: whole(0, 255).optional().describe('Exit status (default: 0)'),

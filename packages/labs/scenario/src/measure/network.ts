@@ -3,7 +3,7 @@
 import type { TrafficPlace } from '@netreel/host';
 import { METERS } from '@netreel/views';
 import { z } from 'zod';
-import { knownUnderlay } from '../fault-sites.js';
+import { knownUnderlay } from '../faults/sites.js';
 import { choices, didYouMean } from '../similar.js';
 import { oneOf, whole, word } from '../values.js';
 import type { MeasureNames } from './names.js';

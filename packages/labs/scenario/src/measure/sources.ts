@@ -3,7 +3,7 @@
 import { METERS, type SourceOf, readUnit } from '@netreel/views';
 import type { CommandStep } from '@netreel/world';
 import type { z } from 'zod';
-import { place } from '../request-shape.js';
+import { place } from '../workloads/request-shape.js';
 import { text, textMatch, word } from '../values.js';
 import { COMPUTED_SOURCE } from './computed.js';
 import type { MeasureNames } from './names.js';

@@ -1,8 +1,8 @@
-// The fault kind `outside`. Its row joins the table of fault-kinds.ts.
+// The fault kind `outside`. Its row joins the table of faults/kinds.ts.
 
 import { SECOND } from '@netreel/sim';
 import { z } from 'zod';
-import { row } from '../fault-row.js';
+import { row } from '../faults/row.js';
 import { choices } from '../similar.js';
 import { oneOf, whole } from '../values.js';
 
