@@ -202,51 +202,36 @@ importers:
 
   packages/chaos/explore:
     dependencies:
-      '@netreel/checkers':
-        specifier: workspace:*
-        version: link:../../base/checkers
-      '@netreel/drill':
-        specifier: workspace:*
-        version: link:../drill
-      '@netreel/engine':
-        specifier: workspace:*
-        version: link:../../docker/engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
       '@netreel/guests':
         specifier: workspace:*
         version: link:../../guests/guests
-      '@netreel/host':
-        specifier: workspace:*
-        version: link:../../cluster/host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
-      '@netreel/native':
-        specifier: workspace:*
-        version: link:../../io/native
-      '@netreel/reach':
-        specifier: workspace:*
-        version: link:../../cluster/reach
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/share':
         specifier: workspace:*
         version: link:../../labs/share
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../trials
       '@netreel/views':
         specifier: workspace:*
         version: link:../../cluster/views
       '@netreel/world':
         specifier: workspace:*
         version: link:../../cluster/world
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   packages/chaos/init:
     dependencies:
@@ -262,9 +247,6 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
-      '@netreel/explore':
-        specifier: workspace:*
-        version: link:../explore
       '@netreel/host':
         specifier: workspace:*
         version: link:../../cluster/host
@@ -292,6 +274,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/servers':
         specifier: workspace:*
         version: link:../../linux/servers
@@ -307,6 +292,9 @@ importers:
       '@netreel/text':
         specifier: workspace:*
         version: link:../../base/text
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../trials
       '@netreel/views':
         specifier: workspace:*
         version: link:../../cluster/views
@@ -353,9 +341,6 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
-      '@netreel/explore':
-        specifier: workspace:*
-        version: link:../explore
       '@netreel/images':
         specifier: workspace:*
         version: link:../../guests/images
@@ -368,6 +353,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/share':
         specifier: workspace:*
         version: link:../../labs/share
@@ -377,6 +365,9 @@ importers:
       '@netreel/text':
         specifier: workspace:*
         version: link:../../base/text
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../trials
       '@netreel/views':
         specifier: workspace:*
         version: link:../../cluster/views
@@ -395,9 +386,6 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
-      '@netreel/explore':
-        specifier: workspace:*
-        version: link:../explore
       '@netreel/images':
         specifier: workspace:*
         version: link:../../guests/images
@@ -419,6 +407,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../trials
       '@netreel/world':
         specifier: workspace:*
         version: link:../../cluster/world
@@ -431,6 +422,57 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/chaos/trials:
+    dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../../base/checkers
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../../docker/engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../io/errors
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../../guests/guests
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../../labs/lab
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../../io/native
+      '@netreel/reach':
+        specifier: workspace:*
+        version: link:../../cluster/reach
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../../labs/share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../../cluster/views
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../../cluster/world
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/cluster/host:
     dependencies:
@@ -512,6 +554,18 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+
+  packages/cluster/schedules:
+    dependencies:
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../host
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
@@ -910,6 +964,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/share':
         specifier: workspace:*
         version: link:../../labs/share
@@ -919,6 +976,9 @@ importers:
       '@netreel/text':
         specifier: workspace:*
         version: link:../../base/text
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../../chaos/trials
       '@netreel/views':
         specifier: workspace:*
         version: link:../../cluster/views
@@ -1061,6 +1121,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/share':
         specifier: workspace:*
         version: link:../../labs/share
@@ -1070,6 +1133,9 @@ importers:
       '@netreel/text':
         specifier: workspace:*
         version: link:../../base/text
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../../chaos/trials
       '@netreel/views':
         specifier: workspace:*
         version: link:../../cluster/views
@@ -1481,6 +1547,9 @@ importers:
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../../io/protocol
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim

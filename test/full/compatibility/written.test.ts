@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { flawsOf, replayRecording } from '@netreel/clone';
-import { runTrial } from '@netreel/explore';
 import { pathsOf } from '@netreel/lab';
 import { readScenario, readScenarioFile } from '@netreel/scenario';
+import { runTrial } from '@netreel/trials';
 import { storyLines } from '../../../packages/interfaces/cli/src/report/story/text.js';
 import { temporaryFolder } from '../../support/command.js';
 import { inventedWords } from '../../support/invented-words.js';

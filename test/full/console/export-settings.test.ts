@@ -3,11 +3,11 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exportScenario } from '@netreel/console';
-import { runTrial } from '@netreel/explore';
 import { createRun, pathsOf, runAndRecord, testBed, withRun } from '@netreel/lab';
 import { memoryJournal } from '@netreel/runtime';
 import { readScenario, readScenarioFile } from '@netreel/scenario';
 import { type LabSpec, NEVER } from '@netreel/sim';
+import { runTrial } from '@netreel/trials';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 
 const SETTINGS = `

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { OPERATION_KINDS } from '@netreel/world';
+import { OPERATION_KINDS } from '@netreel/schedules';
 import { itInRelease } from '../../support/extent.js';
 import { blocksOf, code, pageText } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';

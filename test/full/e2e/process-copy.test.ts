@@ -7,7 +7,7 @@ import { forkCalls } from '@netreel/native';
 import { ROOT } from '../../support/command.js';
 
 const SCRIPT = `
-const { LabProcess } = require(${JSON.stringify(join(ROOT, 'packages/chaos/explore/dist/start/lab-process.js'))});
+const { LabProcess } = require(${JSON.stringify(join(ROOT, 'packages/chaos/trials/dist/start/lab-process.js'))});
 // Exports f(n), which counts n down. The name of the custom section at its end makes each module a new one.
 const MODULE = '0061736d0100000001050160017f0003020100070501016600000a10010e000340200041016b22000d000b0b000201';
 const run = () => {

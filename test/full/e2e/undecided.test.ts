@@ -2,10 +2,10 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runTrial } from '@netreel/explore';
 import type { CheckOutcome, Outcome } from '@netreel/lab';
 import { ScenarioFailed, runScenario } from '@netreel/library';
 import { readScenario } from '@netreel/scenario';
+import { runTrial } from '@netreel/trials';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { TOLERATED, UNTOLERATED } from '../../support/undecided-scenarios.js';
 

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { startLab } from '@netreel/library';
-import { runJob } from '../../../packages/chaos/explore/src/job.js';
+import { runJob } from '../../../packages/chaos/trials/src/run-job.js';
 
 setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;

@@ -1,10 +1,10 @@
 // Drills a project's folder in this process.
 
 import { join } from 'node:path';
-import { localPool } from '@netreel/explore';
 import { pathsOf } from '@netreel/lab';
 import { type DrillRequest, drillProject } from '@netreel/project';
 import { MILLISECOND, SECOND } from '@netreel/sim';
+import { localPool } from '@netreel/trials';
 import { ROOT } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
 import type { ProjectFolder } from './folder.js';

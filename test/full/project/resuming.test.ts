@@ -3,9 +3,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { untriedLines } from '@netreel/drill';
-import { type Job, type WorkerPool, localPool } from '@netreel/explore';
 import { pathsOf } from '@netreel/lab';
 import { SECOND } from '@netreel/sim';
+import { type Job, type WorkerPool, localPool } from '@netreel/trials';
 import { drillJunit } from '../../../packages/interfaces/cli/src/report/drill/junit.js';
 import { prepareDrill } from '../../../packages/chaos/project/src/drill/request.js';
 import { RunCache } from '../../../packages/chaos/project/src/drill/runs/run-cache.js';

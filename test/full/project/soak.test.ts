@@ -1,9 +1,9 @@
 // A soak from the command line. test/quick/drill/soak.test.ts has its judge, and rules.test.ts its rules.
 
 import type { DrillReport, WatchOrder } from '@netreel/drill';
-import { type WorkerPool, localPool } from '@netreel/explore';
 import type { DrillRequest } from '@netreel/project';
 import { MINUTE } from '@netreel/sim';
+import { type WorkerPool, localPool } from '@netreel/trials';
 import { temporaryFolder } from '../../support/command.js';
 import { exampleOf } from '../../support/drill/examples.js';
 import { drillFolder } from './drill-folder.js';

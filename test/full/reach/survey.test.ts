@@ -1,9 +1,9 @@
 // Who reaches whom, by probes through a copy of a lab. test/soak/reach.mjs compares the same with real engines.
 
-import { runTrial } from '@netreel/explore';
 import { NodeMaker } from '@netreel/host';
 import { type ReachFilter, type ReachMatrix, portLabel, reachChanges, surveyReach } from '@netreel/reach';
 import { readScenario } from '@netreel/scenario';
+import { runTrial } from '@netreel/trials';
 import { ScenarioOperator, World } from '@netreel/world';
 
 function survey(text: string, filter: ReachFilter = {}): ReachMatrix {

@@ -1,7 +1,7 @@
 // A scenario's files are on every host, so a bind mount shows them even before a shell line has used them.
 
-import { runTrial } from '@netreel/explore';
 import { readScenario } from '@netreel/scenario';
+import { runTrial } from '@netreel/trials';
 
 it.each(['-v /app:/in:ro', '--volume=/app/a.txt:/in/a.txt', '--mount type=bind,source=/app,target=/in'])(
   'docker run %s',

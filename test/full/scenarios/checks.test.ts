@@ -2,8 +2,8 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Failure, runTrial } from '@netreel/explore';
 import { readScenario } from '@netreel/scenario';
+import { type Failure, runTrial } from '@netreel/trials';
 
 const LIBRARY = join(__dirname, '../../../scenarios/failures');
 

@@ -1,5 +1,5 @@
-import { runTrial } from '@netreel/explore';
 import { readScenario } from '@netreel/scenario';
+import { runTrial } from '@netreel/trials';
 
 const failuresOf = (text: string): unknown => runTrial(readScenario('hosts.yaml', text)).failures;
 

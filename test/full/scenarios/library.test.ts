@@ -3,9 +3,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runTrial } from '@netreel/explore';
 import { readScenarioFile } from '@netreel/scenario';
 import { quirkNames } from '@netreel/sim';
+import { runTrial } from '@netreel/trials';
 import { describeInRelease, sample } from '../../support/extent.js';
 import { askedScenario } from './asked.js';
 

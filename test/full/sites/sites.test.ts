@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { surveyReach } from '@netreel/reach';
 import { ScenarioText, readBudget, readScenario } from '@netreel/scenario';
-import { drawSchedule } from '@netreel/world';
+import { drawSchedule, writtenSchedule } from '@netreel/schedules';
 import { sample } from '../../support/extent.js';
 import { plain } from '../laws/plain.js';
 import { tracedLab } from '../reach/traced-lab.js';
@@ -132,7 +132,7 @@ it('lets explore draw valid faults of sites', () => {
   const text = `${sitesLab()}explore: { faults: 5, operations: [], kinds: [site-cut, nat-flush, nat-address] }`;
   const budget = readBudget(new ScenarioText('sites.yaml', text), [0, 30e9]);
   const drawn = [1, 2, 3, 4, 5, 6]
-    .flatMap((seed) => drawSchedule(budget, seed))
+    .flatMap((seed) => writtenSchedule(drawSchedule(budget, seed)))
     .map(({ fault }) => JSON.stringify({ fault }));
   for (const kind of ['partition', 'nat-flush', 'nat-address']) expect(drawn.join()).toContain(kind);
   expect(() => readScenario('sites.yaml', sitesLab(...drawn))).not.toThrow();

@@ -64,7 +64,7 @@ function supervising(rest: string, wrapper: readonly string[] = []) {
 it('gives each fork its own copy of the guests, and leaves no guest behind after SIGKILL', async () => {
   const child = supervising(`
     const finish = () => docker('wait guest') + docker('logs guest');
-    const { LabProcess } = from('chaos/explore/dist/start/lab-process.js');
+    const { LabProcess } = from('chaos/trials/dist/start/lab-process.js');
     const inCopy = async () => {
       const copy = await LabProcess.fork({ finish }, console.error);
       return copy.call('finish').finally(() => copy.end());

@@ -2,9 +2,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TrialRun } from '@netreel/explore';
 import { type Outcome, evaluateSteps, runEmbedded, workloadCaveats } from '@netreel/lab';
 import { readScenario } from '@netreel/scenario';
+import { TrialRun } from '@netreel/trials';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 const SET = { add: 'redis-cli -h db sadd s $value', read: 'redis-cli -h db smembers s' };

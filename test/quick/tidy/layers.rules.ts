@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
-import { DOORS, LAYERS, STAGES, checkImports, checkManifest, cyclesAmong, layerOf, specifiersOf } from './layers.js';
+import { DOORS, LAYERS, STAGES, checkImports, checkManifest, cyclesAmong, importCyclesAmong, layerOf,
+  specifiersOf } from './layers.js';
 import { type Member, expectNone, files, isCode, members, sourceOf, read } from './tree.js';
 
 const codeOf = (member: Member): string[] =>
@@ -15,6 +16,10 @@ describe('layers', () => {
   });
 
   it('no packages depend on each other in a cycle', () => expectNone(cyclesAmong(members)));
+
+  it.each(['checkers', 'schedules', 'trials', 'explore'])('no files of %s import each other in a cycle', (room) => {
+    expectNone(importCyclesAmong(codeOf(members.find(({ name }) => name === `@netreel/${room}`)!)));
+  });
 
   it('the tree of ARCHITECTURE.md shows every package in its layer', () => {
     const layers = [...read('ARCHITECTURE.md').matchAll(/^ {2}(\w+)\/ .*\n((?: {4}.*\n)+)/gm)];

@@ -1,7 +1,8 @@
 // Who may import whom. A package's layer is its folder, `packages/LAYER/NAME`.
 
+import { dirname, join } from 'node:path';
 import ts from 'typescript-syntax';
-import { type Member, members, placeOf, visit } from './tree.js';
+import { type Member, members, placeOf, sourceOf, visit } from './tree.js';
 
 /** From the lowest to the highest. Layers of one rank do not import each other. */
 const PURE_RANKS = [['base'], ['linux', 'docker'], ['cluster']];
@@ -83,7 +84,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
   'yaml': { rooms: ['project', 'init',
-    'console', 'scenario', 'explore', 'clone', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
+    'console', 'scenario', 'trials', 'clone', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
   'smol-toml': { room: 'servers', file: 'packages/linux/servers/src/traefik/settings.ts' },
   'zod': { rooms: ['scenario', 'clone', 'project', 'init', 'cli', 'run-store', 'queue'] },
 };
@@ -126,16 +127,25 @@ export function checkManifest(member: Member): string[] {
 }
 
 /** The cycles among the members' dependencies, each as the names along it. */
-export function cyclesAmong(all: readonly Member[]): string[] {
+export const cyclesAmong = (all: readonly Member[]): string[] =>
+  cyclesIn(new Map(all.map((member) => [member.name, Object.keys(listedIn(member))])));
+
+function cyclesIn(edges: ReadonlyMap<string, readonly string[]>): string[] {
   const visited = new Set<string>();
   const walk = (name: string, path: readonly string[]): string[] => {
     if (path.includes(name)) return [[...path.slice(path.indexOf(name)), name].join(' → ')];
-    const member = all.find((each) => each.name === name);
-    if (member === undefined || visited.has(name)) return [];
+    if (visited.has(name)) return [];
     visited.add(name);
-    return Object.keys(listedIn(member)).flatMap((next) => walk(next, [...path, name]));
+    return (edges.get(name) ?? []).flatMap((next) => walk(next, [...path, name]));
   };
-  return all.flatMap(({ name }) => walk(name, []));
+  return [...edges.keys()].flatMap((name) => walk(name, []));
+}
+
+/** The cycles of imports among these files, those of types included. */
+export function importCyclesAmong(paths: readonly string[]): string[] {
+  const importsOf = (path: string): string[] => specifiersOf(sourceOf(path)).filter(({ text }) => text.startsWith('.'))
+    .map(({ text }) => join(dirname(path), text).replace(/\.js$/, '.ts'));
+  return cyclesIn(new Map(paths.map((path) => [path, importsOf(path)])));
 }
 
 /** Complaints about the imports of one source file of a member. `folder` is the member's. */

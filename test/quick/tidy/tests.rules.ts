@@ -45,7 +45,7 @@ describe('tests', () => {
     ]);
   });
 
-  it('test:changed runs the drills for a change in explore, which executes their trials', () => {
-    expect(testsFor(['packages/chaos/explore/src/index.ts'])).toContain('test/full/project/');
+  it.each(['explore', 'trials'])('test:changed runs the drills for a change in %s', (name) => {
+    expect(testsFor([`packages/chaos/${name}/src/index.ts`])).toContain('test/full/project/');
   });
 });

@@ -40,6 +40,8 @@ const AREAS = {
   'full/e2e': [
     'packages/interfaces/cli',
     'packages/chaos/explore',
+    'packages/chaos/trials',
+    'packages/cluster/schedules',
     'packages/io/runtime',
     'packages/io/native',
     'packages/labs/lab',
@@ -72,6 +74,7 @@ const AREAS = {
     'packages/chaos/project',
     'packages/chaos/init',
     'packages/chaos/explore',
+    'packages/chaos/trials',
     'packages/chaos/drill/src/observe',
     'packages/chaos/drill/src/plan',
   ],
@@ -88,7 +91,7 @@ const AREAS = {
   'full/servers': ['packages/linux/servers'],
   'full/sites': ['packages/cluster/host/src/sites', 'packages/cluster/host/src/control'],
   'full/supervisor': ['packages/guests/supervisor', 'packages/io/native'],
-  'full/workers': ['packages/chaos/queue', 'packages/chaos/explore', 'packages/labs/run-store', 'deploy/workers'],
+  'full/workers': ['packages/chaos/queue', 'packages/chaos/trials', 'packages/labs/run-store', 'deploy/workers'],
   'full/workloads': ['packages/linux/load', 'packages/base/checkers'],
 };
 

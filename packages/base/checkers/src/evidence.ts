@@ -2,7 +2,7 @@
 
 import { finalReadsOf } from './anomaly.js';
 import { DATA_TYPES, changesOf } from './data-types/all.js';
-import { type ClientHistory, type ClientOperation, DECLINED } from './history.js';
+import { type ClientHistory, type ClientOperation, DECLINED, type Span } from './history.js';
 
 export interface Evidence {
   /** The number of acknowledged changes. */
@@ -17,11 +17,6 @@ export interface Evidence {
   readonly isLocal: boolean;
   /** How long the final reads stayed the same. */
   readonly unchangedNs: number;
-}
-
-export interface Span {
-  readonly from: number;
-  readonly until: number;
 }
 
 export const overlaps = ({ start, end }: ClientOperation, { from, until }: Span): boolean =>

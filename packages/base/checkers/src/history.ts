@@ -1,6 +1,21 @@
 // What the clients of a workload did and saw: the output of `load --clients`, and the input of the checkers.
 
-import type { DataTypeName } from './data-types/all.js';
+export type DataTypeName =
+  | 'register'
+  | 'set'
+  | 'list'
+  | 'counter'
+  | 'accounts'
+  | 'queue'
+  | 'lock'
+  | 'transactions'
+  | 'subscriptions'
+  | 'custom';
+
+export interface Span {
+  readonly from: number;
+  readonly until: number;
+}
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
@@ -173,3 +188,5 @@ export function sumOf(balances: Json | undefined): number | undefined {
   if (!amounts.every((amount) => typeof amount === 'number')) return undefined;
   return Math.round(amounts.reduce((sum, amount) => sum + amount, 0) * 1_000_000) / 1_000_000;
 }
+
+export const followsWork = ({ phase }: ClientOperation): boolean => phase === 'repeated' || phase === 'final';

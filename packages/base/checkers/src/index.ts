@@ -6,17 +6,9 @@ export { type Anomaly, type LostSpan, type ShownOperation, byKey, describeValue,
 export type { CycleStep } from './anomaly.js';
 export { findChangedSum } from './conserved-sum.js';
 export { CHANGES, DATA_TYPES, WORKLOAD_CHECKS, changesOf } from './data-types/all.js';
-export type { ChangeName, CheckName, DataTypeName } from './data-types/all.js';
+export type { ChangeName, CheckName } from './data-types/all.js';
 export { counted, hasResult, leavesChange } from './data-types/data-type.js';
-export {
-  type Evidence,
-  type Span,
-  evidenceOf,
-  finalAnswersOf,
-  overlaps,
-  silentTargetsOf,
-  workEndOf,
-} from './evidence.js';
+export { type Evidence, evidenceOf, finalAnswersOf, overlaps, silentTargetsOf, workEndOf } from './evidence.js';
 export { elleHistoryOf } from './elle.js';
 export { COPIES_DIFFER } from './divergence.js';
 export { type GroupRecord, type GroupWrite, groupRecordOf } from './group.js';
@@ -49,3 +41,4 @@ export { deletionOf, eventOf } from './subscriptions/feed-log.js';
 export { isNumeric } from './subscriptions/positions.js';
 export { ISOLATION_LEVELS, type IsolationLevel, findIsolationAnomaly } from './transactions/isolation.js';
 export type { Doubt, Verdict } from './verdict.js';
+export type { DataTypeName, Span } from './history.js';

@@ -3,8 +3,7 @@
 
 import { type Anomaly, byKey, describeValue, firstReadOf } from './anomaly.js';
 import { DATA_TYPES, changesOf } from './data-types/all.js';
-import type { Span } from './evidence.js';
-import { type ClientHistory, type ClientOperation, DECLINED, type Exchange } from './history.js';
+import { type ClientHistory, type ClientOperation, DECLINED, type Exchange, type Span } from './history.js';
 import { type HistoryQuestion, judgeClientHistory } from './judge.js';
 import { canonical, itemsOf } from './models.js';
 import { type Doubt, type Verdict, failed, undecided } from './verdict.js';

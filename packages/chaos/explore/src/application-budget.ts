@@ -1,7 +1,6 @@
 // The budget of a search over an application. It spares the set-up and the judges, and leaves a quiet phase.
 
 import { type ExploreShape, PATTERNS_FOR_PROGRAMS, type ScenarioSource } from '@netreel/scenario';
-import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import {
   type Application,
   type Budget,
@@ -9,14 +8,13 @@ import {
   type Moment,
   type Pattern,
   REVERSIBLE_OPERATIONS,
-  type Step,
   type TargetGroup,
   hasFaults,
   kindsFor,
-} from '@netreel/world';
-import type { FaultSpan } from './fault-span.js';
-import { withInventory } from './inventory.js';
-import type { SurveyResult } from './survey.js';
+} from '@netreel/schedules';
+import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { type FaultSpan, type SurveyResult, withInventory } from '@netreel/trials';
+import type { Step } from '@netreel/world';
 import { type TargetChoice, chooseTargets } from './targets.js';
 import { describeVariations, variationsOf } from './variations.js';
 

@@ -1,18 +1,18 @@
 // Searches over applications: what they spare, what they undo, and what they find.
 
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
+import { drawSchedule, endOf, isFault, sweepPlan, writtenSchedule } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
-import { drawSchedule, endOf, momentOf, sweepPlan } from '@netreel/world';
+import { type WorkerPool, executeBatch, localPool, poolOf } from '@netreel/trials';
 import { scheduleLines } from './finding-lines.js';
 import { futuresBudget } from './likelihood.js';
-import { executeBatch } from './pool/executor.js';
-import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
-import { Search, type SearchOptions } from './search.js';
-import { WrittenScenario } from './written.js';
+import type { SearchOptions } from './search-options.js';
+import { Search } from './search.js';
+import { SearchedScenario } from './searched-scenario.js';
 
 async function prepared(text: string, options: SearchOptions = {}, pool: WorkerPool = localPool()) {
   const source = new ScenarioText('app.yaml', `behaviour: fixed\n${text}`);
-  const written = new WrittenScenario(source, scenarioOf(source).lab);
+  const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
   const search = new Search(
     written,
@@ -100,7 +100,7 @@ steps:
     const { notes, steps } = await drawn('{ kinds: [kill, power-loss, blackout, freeze], operations: [stop] }');
     expect(notes[1]).toMatch(/^spared: client \(runs a workload.*judge \(a step waits.*job \(ends by itself\)$/);
     expect(JSON.stringify(steps)).not.toMatch(/client|judge|job|host3/);
-    expect(Math.min(...steps.map(momentOf))).toBeGreaterThan(4 * SECOND);
+    expect(Math.min(...steps.map(({ at }) => at))).toBeGreaterThan(4 * SECOND);
     expect(Math.max(...steps.map(endOf))).toBeLessThan(23 * SECOND);
   });
 
@@ -108,7 +108,7 @@ steps:
     const { steps } = await drawn(
       '{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }',
     );
-    const faults = steps.map(({ fault }) => (fault as Record<string, unknown> | undefined) ?? {});
+    const faults = steps.map((step) => (isFault(step) ? step.keys : {}));
     expect(JSON.stringify(steps.filter((_, place) => !('partition' in faults[place]!)))).not.toMatch(/api|host[23]/);
     expect(new Set(faults.flatMap(({ date }) => date ?? []).map((date) => String(date).replace('-', '')))).toEqual(
       new Set(['1m', '15s', '3.75s']),
@@ -188,17 +188,15 @@ describe('the sweep', () => {
   it('has each kind on each target, alone and until the quiet phase', async () => {
     const { budget, schedules: all } = await swept('kinds: [freeze, kill]');
     expect(all).toMatchObject(
-      [{ kill: 'box', restore: true }, { kill: 'web' }, { freeze: 'box' }, { freeze: 'web' }].map((fault) => [
-        { fault },
-      ]),
+      [{ kill: 'box', restore: true }, { kill: 'web' }, { freeze: 'box' }, { freeze: 'web' }].map((keys) => [{ keys }]),
     );
     expect(new Set(all.flat().map(endOf))).toEqual(new Set([budget.application?.healedAt]));
   });
 
   it('sets back the date of a target that hears nobody, within the stated bound', async () => {
     expect((await swept('kinds: [cut-from-peers, date], clocks: { step: 1m }')).schedules[1]).toMatchObject([
-      { fault: { isolate: 'web', from: ['box'] } },
-      { fault: { date: '-1m', from: ['host2'] } },
+      { keys: { isolate: 'web', from: ['box'] } },
+      { keys: { date: '-1m', from: ['host2'] } },
     ]);
   });
 
@@ -352,7 +350,7 @@ steps:
     const names = budget.kinds.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['kill-leader', 'power-loss-leader', 'ring', 'strobe']));
     expect(names.filter((name) => name === 'bitflip' || name === 'truncate')).toEqual([]);
-    const meanwhile = Array.from({ length: 60 }, (_, seed) => drawSchedule(budget, seed)).flat();
+    const meanwhile = writtenSchedule(Array.from({ length: 60 }, (_, seed) => drawSchedule(budget, seed)).flat());
     expect(JSON.stringify(meanwhile)).toMatch(/"ring":.*"db:leader"/);
     expect(JSON.stringify(meanwhile)).not.toMatch(/"ring":[^\]]*host5/);
     scenarioOf(new ScenarioText('a.yaml', `${GROUP}meanwhile: ${JSON.stringify(meanwhile)}`));

@@ -1,10 +1,10 @@
 // A finding as lines that a person reads.
 
 import { stackLines } from '@netreel/lab';
+import { type Trial, type WrittenStep, isCommand, isSeed, timeText, writtenStep } from '@netreel/schedules';
 import { formatTime, quirks } from '@netreel/sim';
 import { anomalyLines } from '@netreel/views';
-import { type Trial, type WrittenStep, bare, isSeed, undoOf } from '@netreel/world';
-import type { Finding } from './triage.js';
+import type { Finding } from './finding.js';
 
 /** Further steps are left to the file. */
 const STEPS_MAX = 12;
@@ -56,17 +56,18 @@ export function stackLinesOf({ stacks = [], stacksProblem }: Finding): string[] 
 }
 
 /** The faults and commands of a trial, as a scenario file has them. */
-export const scheduleOf = ({ meanwhile }: Trial): WrittenStep[] => meanwhile.filter((step) => !isSeed(step)).map(bare);
+export const scheduleOf = ({ meanwhile }: Trial): WrittenStep[] =>
+  meanwhile.filter((step) => !isSeed(step)).map(writtenStep);
 
 /** The same as one line each: `at 12s    host1: docker restart web`. */
 export function scheduleLines({ meanwhile }: Trial): string[] {
   return meanwhile
     .filter((step) => !isSeed(step))
     .map((step) => {
-      const { at, title, ...rest } = bare(step);
+      const { at, title, ...rest } = writtenStep(step);
       const [[what, value] = ['', '']] = Object.entries(rest);
-      const [undo] = undoOf(step);
-      const remark = title ?? (undo && `undone at ${String(undo['at'])}`);
+      const undo = isCommand(step) ? step.undo : undefined;
+      const remark = title ?? (undo && `undone at ${timeText(undo.at)}`);
       const line = `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
       return remark === undefined ? line : `${line}   # ${String(remark)}`;
     });

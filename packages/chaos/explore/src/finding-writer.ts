@@ -3,23 +3,23 @@
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { writeUserFile } from '@netreel/errors';
-import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netreel/scenario';
-import { type ReportRedaction, shareElsewhere } from '@netreel/share';
+import type { Trial } from '@netreel/schedules';
+import type { ReportRedaction } from '@netreel/share';
 import { quirks } from '@netreel/sim';
-import { type Trial, withoutKeys } from '@netreel/world';
+import { movedTo, slugOf, writeScenario } from '@netreel/trials';
 import { scheduleLines, scheduleOf, stackLinesOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
-import type { Finding } from './triage.js';
+import type { Finding } from './finding.js';
+import type { SearchedScenario } from './searched-scenario.js';
 import type { UndecidedGroup } from './undecided-runs.js';
 import { isVaried } from './variations.js';
-import { type WrittenScenario, writeScenario } from './written.js';
 
 export class FindingWriter {
   private readonly names = new Set<string>();
 
   /** `scenario`: the file that is searched. */
   constructor(private readonly folder: string, private readonly scenario: string,
-    private readonly written: WrittenScenario, private readonly redaction: ReportRedaction) {}
+    private readonly written: SearchedScenario, private readonly redaction: ReportRedaction) {}
 
   write(finding: Finding): FindingRecord {
     // The failure's words become the name of the file, which reports show.
@@ -49,9 +49,10 @@ export class FindingWriter {
 
   /** Returns the text that it has written. */
   private save(file: string, trial: Trial, seed: number, about: readonly string[]): string {
-    const whole = this.written.with(trial, seed);
+    const whole = this.written.contentOf(trial, seed);
     // The search has not judged these bounds, and the file has to pass once the cause is fixed.
-    const judged = isVaried(trial) ? withoutKeys(whole, 'availability') : whole;
+    const { availability: _availability, ...unbounded } = whole;
+    const judged = isVaried(trial) ? unbounded : whole;
     const scenario = writeScenario(movedTo(file, this.scenario, judged, this.written.files), about);
     mkdirSync(this.folder, { recursive: true });
     writeUserFile(file, scenario);
@@ -71,28 +72,4 @@ export class FindingWriter {
     this.names.add(free);
     return free;
   }
-}
-
-type Content = ReturnType<WrittenScenario['with']>;
-
-/**
- * The contents of the scenario `source` for the file `copy`. Folders and a Compose project are read again, so that the
- * copy can show a fix. Of `files` it carries those that it names, such as custom checks with their imports.
- */
-export function movedTo(copy: string, source: string, content: Content, files: WrittenScenario['files']): Content {
-  const { shared: _shared, share, compose, stack, ...rest } = content;
-  const text = JSON.stringify(rest);
-  const named = Object.entries(files)
-    .filter(([path]) => text.includes(JSON.stringify(path.replace(UPLOAD_PREFIX, '')).slice(0, -1)));
-  const imported = named.flatMap(([path]) =>
-    (isCheckFile(path) ? Object.entries(importsOf(path, (each) => files[each]).imports ?? {}) : []));
-  return { ...rest, ...(share === undefined ? {} : { share: shareElsewhere(share, source, copy) }),
-    ...(compose === undefined ? {} : { compose: composeElsewhere(compose, source, copy) }),
-    ...(stack === undefined ? {} : { stack: composeElsewhere(stack, source, copy) }),
-    ...(named.length === 0 ? {} : { included: Object.fromEntries([...named, ...imported]) }) };
-}
-
-/** Text as a file name; empty if it has no Latin letter or digit. */
-export function slugOf(text: string): string {
-  return text.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 70);
 }

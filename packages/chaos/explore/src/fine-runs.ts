@@ -1,10 +1,9 @@
 // The part of a search that has `interleaving: fine`, and so sees the orders of threads that the default hides.
 
-import type { Budget } from '@netreel/world';
-import type { FaultSpan } from './fault-span.js';
+import type { Budget } from '@netreel/schedules';
+import type { FaultSpan, Verdict } from '@netreel/trials';
+import type { SearchedScenario } from './searched-scenario.js';
 import { Series } from './series.js';
-import type { Verdict } from './verdict.js';
-import type { WrittenScenario } from './written.js';
 
 /** Every third generation is fine, from the second on, and a quarter of the usual size: one run in nine. */
 export const isFineGeneration = (generation: number): boolean => generation % 3 === 1;
@@ -15,7 +14,7 @@ export const FINE_GENERATION_PART = 4;
  * faults. Undefined if it fails before the wait in which the faults belong.
  */
 export function fineSeries(
-  written: WrittenScenario,
+  written: SearchedScenario,
   fine: Verdict,
   coarse: FaultSpan,
   budget: Budget,

@@ -2,9 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Failure, type Verdict, runJob } from '@netreel/trials';
 import { parse } from 'yaml';
-import { runJob } from './job.js';
-import type { Failure, Verdict } from './verdict.js';
 
 const cluster = parse(readFileSync(join(__dirname, '../../../../scenarios/explore/cluster.yaml'), 'utf8')) as object;
 const RESET = 'weave reset; systemctl start weave';

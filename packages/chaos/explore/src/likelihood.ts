@@ -4,13 +4,13 @@
 import { UserError } from '@netreel/errors';
 import type { CutOffRows } from '@netreel/guests';
 import { type ScenarioText, readBudget } from '@netreel/scenario';
+import { type Budget, type Trial, drawSchedule, inOrderOfTime, isSeed } from '@netreel/schedules';
 import type { LabSpec, SimTime } from '@netreel/sim';
-import { type Budget, type Trial, drawSchedule, inOrderOfTime, isSeed, momentOf } from '@netreel/world';
-import type { WorkerPool } from './pool/worker-pool.js';
+import type { WorkerPool } from '@netreel/trials';
 import { prepare } from './preparation.js';
 import { ScheduleRunner } from './schedule-runner.js';
+import { SearchedScenario } from './searched-scenario.js';
 import { type Share, shareOf } from './share.js';
-import { WrittenScenario } from './written.js';
 
 export interface Likelihood {
   readonly at: SimTime;
@@ -38,11 +38,11 @@ Promise<Budget | undefined> {
   const file = source.value as { readonly explore?: unknown };
   if (file.explore === undefined) return undefined;
   const value = { ...file, meanwhile: [] };
-  const written = new WrittenScenario({ file: source.file, included: source.included, value }, lab);
+  const written = new SearchedScenario({ file: source.file, included: source.included, value }, lab);
   const runner = new ScheduleRunner(written, pool, undefined);
-  const baseline = await runner.verdictOf(written.trial, { inventory: true });
+  const baseline = await runner.verdictOf(written.undisturbed, { inventory: true });
   try {
-    const { budget } = await prepare(source, runner, written.trial.bugs, baseline, () => undefined);
+    const { budget } = await prepare(source, runner, written.undisturbed.bugs, baseline, () => undefined);
     if (budget.application !== undefined) return budget;
   } catch (error) {
     // No search accepts the scenario, so its own `explore` key is all that is known.
@@ -52,14 +52,14 @@ Promise<Budget | undefined> {
 }
 
 /** The share of failing futures at each moment. `done` is called with each. */
-export async function likelihoods(written: WrittenScenario, seed: number, pool: WorkerPool, futures: Futures,
+export async function likelihoods(written: SearchedScenario, seed: number, pool: WorkerPool, futures: Futures,
   done: () => void): Promise<Likelihood[]> {
   const { moments, count, check, budget, cutOffs = [] } = futures;
   return Promise.all(moments.map(async (at, place) => {
     const reports = await Promise.all(Array.from({ length: count }, async (_, future) => {
       const branchSeed = seed * 1_000_003 + place * 10_007 + future + 1;
-      const trial = budget === undefined ? unseeded(written.trial, at) : redrawn(written.trial, budget, at, branchSeed);
-      const report = await pool.run({ scenario: written.with(trial, seed), files: written.files,
+      const trial = budget === undefined ? unseeded(written.undisturbed, at) : redrawn(written.undisturbed, budget, at, branchSeed);
+      const report = await pool.run({ scenario: written.contentOf(trial, seed), files: written.files,
         branch: { at, seed: branchSeed }, cutOffs });
       done();
       return report;
@@ -73,13 +73,13 @@ export async function likelihoods(written: WrittenScenario, seed: number, pool: 
 
 /** Removes the seed changes from `at` on, so that the branch's seed holds. */
 function unseeded(trial: Trial, at: SimTime): Trial {
-  return { ...trial, meanwhile: trial.meanwhile.filter((step) => !isSeed(step) || momentOf(step) < at) };
+  return { ...trial, meanwhile: trial.meanwhile.filter((step) => !isSeed(step) || step.at < at) };
 }
 
 /** Replaces the steps from `at` on by the same number of newly drawn ones. */
 function redrawn(trial: Trial, budget: Budget, at: SimTime, seed: number): Trial {
-  const past = trial.meanwhile.filter((step) => momentOf(step) < at);
-  const left = trial.meanwhile.filter((step) => momentOf(step) >= at && !isSeed(step)).length;
+  const past = trial.meanwhile.filter((step) => step.at < at);
+  const left = trial.meanwhile.filter((step) => step.at >= at && !isSeed(step)).length;
   const [from, to] = budget.between;
   if (left === 0 || at >= to) return { ...trial, meanwhile: past };
   const drawn = drawSchedule({ ...budget, count: [left, left], between: [Math.max(from, at), to] }, seed);

@@ -2,11 +2,11 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
+import { type Budget, type Moment, hasFaults } from '@netreel/schedules';
 import { MINUTE, hasRealImages } from '@netreel/sim';
-import { type Budget, type Moment, hasFaults } from '@netreel/world';
+import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from '@netreel/trials';
 import { applicationBudget } from './application-budget.js';
 import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
-import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from './verdict.js';
 
 export interface Preparation {
   readonly budget: Budget;
@@ -30,7 +30,8 @@ export async function prepare(
   notice: (text: string) => void,
 ): Promise<Preparation> {
   const { written } = runner;
-  const baseline = passed(first, written.name, first?.ranPrograms);
+  const ranPrograms = first?.inventory?.ranPrograms === true;
+  const baseline = passed(first, written.name, ranPrograms);
   const [from, to] = baseline.quiet;
   const base = readBudget(source, [from, from + Math.floor((to - from) / 2)]);
   const span = baseline.span!;
@@ -47,7 +48,7 @@ export async function prepare(
   const outside = lab.outside?.services.map(({ name }) => name) ?? [];
   // A scenario that names targets, a checker or a fault for programs is searched as one that runs programs.
   const hasPrograms =
-    baseline.ranPrograms === true
+    ranPrograms
     || hasRealImages(lab.images)
     || stated.targets !== undefined
     || workloads.some(({ check }) => check !== undefined)
@@ -58,7 +59,7 @@ export async function prepare(
     return { budget: base, baseline, moments: [], graceNs: 0 };
   }
   const undisturbed = async (options: RunOptions): Promise<Verdict> =>
-    passed(await runner.verdictOf({ ...written.trial, bugs }, options), written.name, baseline.ranPrograms);
+    passed(await runner.verdictOf({ ...written.undisturbed, bugs }, options), written.name, ranPrograms);
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
   const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
   const { budget, longerWaitNs, notes } = applicationBudget(base, {
@@ -68,7 +69,7 @@ export async function prepare(
     span: room,
     survey: survey!,
     hasPrograms,
-    ranPrograms: baseline.ranPrograms === true,
+    ranPrograms,
     moments,
     endsWithFinalReads:
       !span.hasFinalSteps
@@ -92,7 +93,7 @@ export async function prepare(
 }
 
 /** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */
-function passed(verdict: Verdict | undefined, name: string, ranPrograms = false): Verdict {
+function passed(verdict: Verdict | undefined, name: string, ranPrograms: boolean): Verdict {
   if (verdict === undefined) {
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }

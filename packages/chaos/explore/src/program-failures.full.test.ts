@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
-import { runJob } from './job.js';
-import type { Verdict } from './verdict.js';
-import { WrittenScenario } from './written.js';
+import { type Verdict, runJob } from '@netreel/trials';
+import { SearchedScenario } from './searched-scenario.js';
 
 /** A trial of one host, with the checks that a search adds. Texts among `steps` are commands. */
 function tried(steps: readonly (string | object)[], rest: object = {}): Verdict {
@@ -16,9 +15,9 @@ function tried(steps: readonly (string | object)[], rest: object = {}): Verdict 
       steps: steps.map((step) => (typeof step === 'string' ? { host1: step } : step)),
     }),
   );
-  const written = new WrittenScenario(source, scenarioOf(source).lab);
+  const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
-  return runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
+  return runJob({ scenario: written.contentOf(written.undisturbed, written.seed), files: {} }) as Verdict;
 }
 
 /** Runs `command` in a container that has `files` in /app. */

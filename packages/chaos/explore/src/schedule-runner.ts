@@ -1,25 +1,23 @@
 // Runs trials of one scenario on a pool, and caches their reports.
 
-import type { Trial } from '@netreel/world';
-import { Deadline } from './deadline.js';
-import type { WorkerPool } from './pool/worker-pool.js';
-import type { Job, Report } from './job.js';
-import { ResultCache } from './result-cache.js';
+import type { Trial } from '@netreel/schedules';
+import { CRASH_CHECK, Deadline, type Failure, type FailureSignature, type Job, type ProbeOrders, type Report,
+  ResultCache, type Verdict, type WorkerPool, isSame, isTimedOut } from '@netreel/trials';
+import type { SearchedScenario } from './searched-scenario.js';
 import { isVaried, withBoundsUnjudged } from './variations.js';
-import { type FailureSignature, type Verdict, isSame, isTimedOut, withoutConsequences,
-  withoutUndecidedFailures } from './verdict.js';
-import type { WrittenScenario } from './written.js';
 
-export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments' | 'stacks'> {
+export interface RunOptions extends ProbeOrders, Pick<Job, 'until' | 'phases' | 'stacks'> {
   /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
 }
+
+const SILENCES: ReadonlySet<string> = new Set(['no final read', 'nothing succeeded']);
 
 export class ScheduleRunner {
   /** Wall time that one schedule may take. */
   limitMs = Infinity;
 
-  constructor(readonly written: WrittenScenario, private readonly pool: WorkerPool,
+  constructor(readonly written: SearchedScenario, private readonly pool: WorkerPool,
     private readonly cache: ResultCache | undefined, private readonly deadline = new Deadline()) {}
 
   /** The number of trials that run at once. */
@@ -40,7 +38,7 @@ export class ScheduleRunner {
   }
 
   private async reportOf(trial: Trial, { isWanted, phases = [], ...options }: RunOptions): Promise<Report | undefined> {
-    const job: Job = { scenario: this.written.with(trial, this.written.seed), files: this.written.files,
+    const job: Job = { scenario: this.written.contentOf(trial), files: this.written.files,
       ...options, ...(phases.length === 0 ? {} : { phases }) };
     const key = ResultCache.keyOf(job);
     // The run without faults is timed, so it is never taken from the cache.
@@ -70,3 +68,16 @@ export class ScheduleRunner {
     return report !== undefined && !('refused' in report) && report.failures.some((each) => isSame(each, signature));
   }
 }
+
+/** A server that has crashed answers no client, which is no finding of its own. */
+function withoutConsequences(verdict: Verdict): Verdict {
+  const { failures } = verdict;
+  const isSilence = ({ kind, trouble }: Failure): boolean => kind === 'workload' && SILENCES.has(trouble);
+  if (!failures.some(({ check }) => check === CRASH_CHECK)) return verdict;
+  return { ...verdict, failures: failures.filter((each) => !isSilence(each)) };
+}
+
+const withoutUndecidedFailures = (verdict: Verdict): Verdict => ({
+  ...verdict,
+  failures: verdict.failures.filter(({ isUndecided }) => !isUndecided),
+});

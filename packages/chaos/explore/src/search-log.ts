@@ -5,8 +5,8 @@ import { resolve } from 'node:path';
 import { type Paths, runAndRecord } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
+import { TIMED_OUT, isSame } from '@netreel/trials';
 import { type FindingRecord, type SearchRecord, writeSearch } from './search-record.js';
-import { TIMED_OUT, isSame } from './verdict.js';
 
 /** Progress is written at most this often. */
 const INTERVAL_MS = 1000;

@@ -4,10 +4,11 @@ import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '@netreel/errors';
 import { type ThreadStack, isProcess } from '@netreel/lab';
+import type { WrittenStep } from '@netreel/schedules';
+import type { Failure } from '@netreel/trials';
 import type { CaveatGroup } from '@netreel/views';
-import type { WrittenStep } from '@netreel/world';
+import type { CoverageSummary } from './coverage.js';
 import type { UndecidedSummary } from './undecided-runs.js';
-import type { Failure } from './verdict.js';
 
 /** Fields are only ever added. */
 export interface SearchRecord {
@@ -34,17 +35,6 @@ export interface SearchRecord {
   readonly undecided?: UndecidedSummary | undefined;
   /** What the verdicts of its runs do not cover. */
   readonly caveats?: readonly CaveatGroup[];
-}
-
-export interface CoverageSummary {
-  /** Distinct pairs of consecutive event types on one node. */
-  readonly eventPairs: number;
-  /** Distinct ways in which tables of hosts differed. */
-  readonly tableDifferences: number;
-  /** The sum of both as the search went on. */
-  readonly growth: readonly (readonly [runs: number, covered: number])[];
-  /** Whether each `sometimes` of the scenario happened in any run. */
-  readonly sometimes: Readonly<Record<string, boolean>>;
 }
 
 export interface FindingRecord extends Failure {

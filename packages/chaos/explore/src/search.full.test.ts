@@ -1,14 +1,13 @@
 import { isFixed, quirkNames } from '@netreel/sim';
-import { type Budget, isSeed } from '@netreel/world';
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
-import { executeBatch } from './pool/executor.js';
-import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
+import { type Budget, isSeed } from '@netreel/schedules';
+import { type WorkerPool, executeBatch, localPool, poolOf, writeScenario } from '@netreel/trials';
+import type { Finding } from './finding.js';
 import { likelihoods } from './likelihood.js';
 import { Search, type SearchHost } from './search.js';
+import { SearchedScenario } from './searched-scenario.js';
 import { SHRINK_RUNS_MAX } from './shrinker.js';
 import { shareOf } from './share.js';
-import type { Finding } from './triage.js';
-import { WrittenScenario, writeScenario } from './written.js';
 
 const text = `
 name: names that vanish
@@ -30,7 +29,7 @@ explore:
 `;
 
 const source = new ScenarioText('vanish.yaml', text);
-const written = new WrittenScenario(source, scenarioOf(source).lab);
+const written = new SearchedScenario(source, scenarioOf(source).lab);
 const budget = readBudget(source, [0, 0]);
 
 const hostWith = (pool: WorkerPool): SearchHost => ({ pool, cache: undefined, isOver: () => false,
@@ -63,7 +62,7 @@ it('a search names the bug behind each failure and minimizes it, the same on one
   }
   expect(await searched(distantPool())).toEqual(found);
   // What is found can be read, and has the one bug that it takes.
-  const file = writeScenario(written.with(found[0]!.trial, found[0]!.seed), ['found']);
+  const file = writeScenario(written.contentOf(found[0]!.trial, found[0]!.seed), ['found']);
   expect(file).toMatch(/^# found\n/);
   const again = scenarioOf(new ScenarioText('found.yaml', file));
   expect(again.meanwhile?.filter(({ kind }) => kind !== 'seed')).toHaveLength(1);
@@ -73,7 +72,7 @@ it('a search names the bug behind each failure and minimizes it, the same on one
 it('a search of one host has the faults that one host can have', async () => {
   const steps = 'name: alone\nhosts: 1\nsteps:\n  - host1: docker run -d --name web nginx\n  - wait: 30s\n';
   const alone = new ScenarioText('alone.yaml', steps);
-  const search = new Search(new WrittenScenario(alone, scenarioOf(alone).lab), hostWith(localPool()));
+  const search = new Search(new SearchedScenario(alone, scenarioOf(alone).lab), hostWith(localPool()));
   await search.run(readBudget(alone, [5e9, 10e9]), { from: 1, count: 20 }, () => undefined);
   expect(search.findings).toEqual([]);
   const cut = new ScenarioText('cut.yaml', `${steps}explore: { kinds: [partition] }\n`);
@@ -89,7 +88,7 @@ steps:
   - host1: docker run -d --network ov nginx
   - wait: 30s
 explore: { kinds: [], operations: [stop], faults: 1 }`);
-  const scenario = new WrittenScenario(bare, scenarioOf(bare).lab);
+  const scenario = new SearchedScenario(bare, scenarioOf(bare).lab);
   expect([scenario.ensureChecks(), written.ensureChecks()]).toEqual([true, false]);
   const search = new Search(scenario, hostWith(localPool()), { asFound: true });
   await search.undisturbed();
@@ -101,7 +100,7 @@ it('coverage over two generations is the same on one worker and on twenty', asyn
   const short = text.replace('100s', '25s').replace('[5s, 20s]', '[5s, 10s]').replace('[10s, 30s]', '[5s, 10s]');
   const pair = new ScenarioText('pair.yaml', short.replace(/^always.*\n/m, '').replace('faults: 6', 'faults: 2'));
   const covered = async (pool: WorkerPool): Promise<Search['coverage']> => {
-    const search = new Search(new WrittenScenario(pair, scenarioOf(pair).lab), hostWith(pool));
+    const search = new Search(new SearchedScenario(pair, scenarioOf(pair).lab), hostWith(pool));
     await search.run(readBudget(pair, [0, 0]), { from: 1, count: 28 }, () => undefined);
     return search.coverage;
   };
@@ -115,7 +114,7 @@ it('the share of failing futures rises where the failure is made', async () => {
     'fault: { partition: [[host1, host3], [host2]], for: 30s } }]\nexplore:'));
   const harmless: Budget =
     { ...budget, kinds: budget.kinds.filter(({ name }) => name === 'duplicate'), operations: [] };
-  const points = await likelihoods(new WrittenScenario(cut, scenarioOf(cut).lab), 1, localPool(),
+  const points = await likelihoods(new SearchedScenario(cut, scenarioOf(cut).lab), 1, localPool(),
     { moments: [1e9, 30e9], count: 4, check: 'derived-state', budget: harmless }, () => undefined);
   expect(points.map(({ failing }) => failing.share)).toEqual([0, 1]);
 });

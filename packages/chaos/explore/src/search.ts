@@ -2,27 +2,23 @@
 // generations and in the order of seeds, so the same seeds find the same on any number of workers.
 
 import type { ScenarioSource } from '@netreel/scenario';
+import { type Budget, type Trial, aimOf, testsSyncs, variationOf } from '@netreel/schedules';
 import { writeDuration } from '@netreel/sim';
+import { Deadline, type FailureSignature, type FaultSpan, type ResultCache, type Verdict, type WorkerPool,
+  withInventory } from '@netreel/trials';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
-import { type Budget, type Trial, aimOf, testsSyncs, variationOf } from '@netreel/world';
-import { Deadline } from './deadline.js';
-import type { FaultSpan } from './fault-span.js';
+import { Coverage, type CoverageSummary } from './coverage.js';
+import type { Finding } from './finding.js';
 import { FINE_GENERATION_PART, fineSeries, isFineGeneration } from './fine-runs.js';
-import { Aims } from './guidance/aims.js';
-import { Corpus } from './guidance/corpus.js';
-import { type Planner, openingRunsOf, programPlanner, randomPlan } from './guidance/program-planner.js';
-import { withInventory } from './inventory.js';
-import type { WorkerPool } from './pool/worker-pool.js';
 import { prepare } from './preparation.js';
-import type { ResultCache } from './result-cache.js';
 import { ScheduleRunner } from './schedule-runner.js';
-import type { CoverageSummary } from './search-record.js';
-import { Series, SeriesLength } from './series.js';
+import type { SearchOptions } from './search-options.js';
+import type { SearchedScenario } from './searched-scenario.js';
+import { type Outcome, Series, SeriesLength } from './series.js';
 import type { ShrinkHost } from './shrinker.js';
-import { type Finding, type Found, type Outcome, Triage } from './triage.js';
+import { Strategies } from './strategies/shares.js';
+import { type Found, Triage } from './triage.js';
 import type { UndecidedRuns } from './undecided-runs.js';
-import type { FailureSignature, Verdict } from './verdict.js';
-import type { WrittenScenario } from './written.js';
 
 export interface SearchHost extends ShrinkHost {
   readonly pool: WorkerPool;
@@ -31,21 +27,6 @@ export interface SearchHost extends ShrinkHost {
   isOver(): boolean;
   /** A schedule has run, or its result was in the cache. */
   ran(): void;
-}
-
-export interface SearchOptions {
-  /** Known bugs that are fixed in every run. */
-  readonly fixedBugs?: readonly string[];
-  /** Failures are attributed to bugs, but not shrunk. */
-  readonly asFound?: boolean;
-  /** Every schedule is random; coverage is only measured. */
-  readonly unguided?: boolean;
-  /** The search ends with its first finding. */
-  readonly stopAtFirst?: boolean;
-  /** Wall time for the whole search, shrinking included. */
-  readonly timeMs?: number | undefined;
-  /** Wall time for one schedule. */
-  readonly runTimeMs?: number | undefined;
 }
 
 /** Without a given limit, the run without faults may take `firstMs`, and later ones `factor` times what it took. */
@@ -62,8 +43,8 @@ export class Search {
   /** By its key under `explore`: the runs that had a variation. */
   readonly varied: Record<string, number> = {};
   private readonly deadline: Deadline;
-  private readonly corpus = new Corpus();
-  private readonly aims = new Aims();
+  private readonly covered = new Coverage();
+  private readonly strategies: Strategies;
   private readonly length = new SeriesLength();
   private readonly runner: ScheduleRunner;
   private readonly triage: Triage;
@@ -76,8 +57,9 @@ export class Search {
   private hidesInterleavings = false;
   private fine: Promise<Series | undefined> | undefined;
 
-  constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
+  constructor(private readonly written: SearchedScenario, private readonly host: SearchHost,
     private readonly options: SearchOptions = {}) {
+    this.strategies = new Strategies(options.unguided !== true);
     this.deadline = new Deadline(options.timeMs);
     this.runner = new ScheduleRunner(written, host.pool, host.cache, this.deadline);
     this.runner.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
@@ -85,7 +67,7 @@ export class Search {
   }
 
   get coverage(): CoverageSummary {
-    return this.corpus.summary;
+    return this.covered.summary;
   }
 
   get findings(): readonly Finding[] {
@@ -116,7 +98,7 @@ export class Search {
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
   async undisturbed(): Promise<Verdict | undefined> {
     const startedMs = performance.now();
-    this.baseline = await this.runner.verdictOf({ ...this.written.trial, bugs: this.triage.bugs }, { inventory: true });
+    this.baseline = await this.runner.verdictOf({ ...this.written.undisturbed, bugs: this.triage.bugs }, { inventory: true });
     this.caveats = this.baseline?.caveats ?? [];
     this.hidesInterleavings = this.baseline?.hidesInterleavings === true;
     if (!this.written.statesInterleaving) this.coarseSpan = this.baseline?.span;
@@ -130,8 +112,8 @@ export class Search {
     const { budget, baseline, moments, graceNs } =
       await prepare(source, this.runner, this.triage.bugs, await this.undisturbed(), notice);
     this.baseline = baseline;
-    this.corpus.add([], { ...baseline, features: [] });
-    this.aims.add([], moments);
+    this.covered.add(baseline);
+    this.strategies.learn(undisturbedOutcome(this.written.undisturbed, { ...baseline, failures: [], moments }));
     this.triage.graceNs = graceNs;
     return budget;
   }
@@ -145,8 +127,8 @@ export class Search {
     const end = seeds.from + seeds.count;
     this.firstSeed = seeds.from;
     triage.begin(budget, found);
-    if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.trial, bugs: triage.bugs }, baseline);
-    const opening = this.isAimed(budget) ? openingRunsOf(budget) : 0;
+    if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.undisturbed, bugs: triage.bugs }, baseline);
+    const opening = this.isAimed(budget) ? this.strategies.openingRunsOf(budget) : 0;
     for (let from = seeds.from, generation = opening > 0 ? -1 : 0; from < end && !this.isOver(); generation++) {
       const isFine = this.hidesInterleavings && isFineGeneration(generation);
       const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
@@ -155,7 +137,7 @@ export class Search {
       const size = generation < 0 ? opening : generation === 0 ? usual - opening : usual;
       const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
       for (const outcome of outcomes) this.learn(outcome, budget);
-      this.corpus.mark(this.runs);
+      this.covered.mark(this.runs);
       await triage.examine(outcomes, this.runs);
       if (series.isPossible && generation >= 0) length.adapt(budget.application?.hasPrograms === true);
       from = (outcomes.at(-1)?.schedules.at(-1)?.seed ?? end) + 1;
@@ -165,7 +147,7 @@ export class Search {
 
   private async fineSeries(budget: Budget): Promise<Series | undefined> {
     if (this.coarseSpan === undefined) return undefined;
-    const trial: Trial = { ...this.written.trial, bugs: this.triage.bugs, interleaving: 'fine' };
+    const trial: Trial = { ...this.written.undisturbed, bugs: this.triage.bugs, interleaving: 'fine' };
     const verdict = await this.runner.verdictOf(trial, { inventory: true });
     if (verdict === undefined) return undefined;
     await this.examineUndisturbed(trial, verdict);
@@ -173,14 +155,12 @@ export class Search {
   }
 
   private examineUndisturbed(alone: Trial, verdict: Verdict): Promise<void> {
-    const schedule = { seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined };
-    return this.triage.examine([{ verdict, schedules: [schedule] }], this.runs, true);
+    return this.triage.examine([undisturbedOutcome(alone, verdict)], this.runs, true);
   }
 
   private learn({ schedules, verdict }: Outcome, budget: Budget): void {
-    this.corpus.add(schedules.map(({ plan }) => plan), verdict);
-    // The children of a failed run would only fail again.
-    this.aims.add(schedules[0]!.steps, verdict.failures.length > 0 ? [] : verdict.moments ?? []);
+    this.covered.add(verdict);
+    this.strategies.learn({ schedules, verdict });
     this.length.saw(schedules.length, verdict.series?.hasRecovered === false);
     const telling = verdict.caveats?.filter((caveat) => isTelling(caveat, budget)) ?? [];
     this.caveats = mergeCaveats([...this.caveats, ...telling]);
@@ -195,15 +175,6 @@ export class Search {
     this.trials++;
   }
 
-  /** Docker's events guide the search of a cluster. */
-  private planner({ budget, interleaving }: Series): Planner {
-    if (this.options.unguided === true) return (seed) => randomPlan(budget, seed);
-    if (!this.isAimed(budget) && budget.application?.variations === undefined) return this.corpus.planner(budget);
-    // The known moments are those of coarse runs.
-    const aims = interleaving === undefined && this.isAimed(budget) ? this.aims : undefined;
-    return programPlanner(budget, { firstSeed: this.firstSeed, aims, isSeries: this.length.count > 1 });
-  }
-
   private isAimed({ application }: Budget): boolean {
     return this.options.unguided !== true && application?.hasPrograms === true && application.targets.length > 0;
   }
@@ -211,9 +182,9 @@ export class Search {
   /** Returns the outcomes in the order of their seeds. With `stopAtFirst` the first new failure is the last. */
   private async runGeneration(series: Series, from: number, until: number): Promise<Outcome[]> {
     const outcomes: Outcome[] = [];
-    const { budget, interleaving } = series;
-    const planOf = this.planner(series);
-    const moments = this.isAimed(budget) && interleaving === undefined ? { moments: budget.between } : {};
+    const { budget } = series;
+    const propose = this.strategies.planner(series, this.firstSeed, this.length.count > 1);
+    const probes = { ...this.strategies.probes(series), features: true } as const;
     let next = from;
     let failedAt = Infinity;
     const work = async (): Promise<void> => {
@@ -223,8 +194,8 @@ export class Search {
         const isWanted = (): boolean => seed < failedAt && !this.isOver();
         // A trial that ends early leaves its other schedules to a new one.
         while (seed < last) {
-          const { trial, schedules, phases } = series.build(this.triage.bugs, seed, last, planOf);
-          const verdict = await this.runner.verdictOf(trial, { phases, isWanted, ...moments });
+          const { trial, schedules, phases } = series.build(this.triage.bugs, seed, last, propose);
+          const verdict = await this.runner.verdictOf(trial, { phases, isWanted, ...probes });
           if (verdict === undefined) return;
           const done = schedules.slice(0, verdict.series?.schedules ?? 1);
           outcomes.push({ schedules: done, verdict });
@@ -235,7 +206,7 @@ export class Search {
       }
     };
     // A pool reorders its queue, and would make costly runs that lie behind the first failure.
-    const keepsOrder = this.options.stopAtFirst === true && openingRunsOf(budget) > 0;
+    const keepsOrder = this.options.stopAtFirst === true && this.strategies.openingRunsOf(budget) > 0;
     await Promise.all(Array.from({ length: keepsOrder ? this.runner.atOnce : this.runner.waiting }, work));
     return outcomes.filter(({ schedules }) => schedules[0]!.seed <= failedAt)
       .sort((a, b) => a.schedules[0]!.seed - b.schedules[0]!.seed);
@@ -245,6 +216,9 @@ export class Search {
     return this.deadline.hasPassed || this.host.isOver() || this.triage.isSatisfied;
   }
 }
+
+const undisturbedOutcome = (alone: Trial, verdict: Verdict): Outcome =>
+  ({ verdict, schedules: [{ seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined }] });
 
 /** Whether a caveat of a run with drawn faults says something about the scenario. */
 function isTelling({ missedTarget, subjects, detail }: CaveatGroup, { steps }: Budget): boolean {

@@ -1,39 +1,46 @@
 // Several fault schedules run in sequence in one trial, because the set-up is most of a trial's cost. Each schedule
 // gets the recovery time that it would get alone, and switches to its own seed at its first fault.
 
-import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import {
   type Budget,
   type Cluster,
   type Plan,
+  type ScheduleStep,
   type Trial,
-  type WrittenStep,
   clusterAfter,
-  drawPlan,
   inOrderOfTime,
+  isCommand,
   isSeed,
-  momentOf,
-  pinned,
   repairs,
   scheduleOf,
   shifted,
-} from '@netreel/world';
-import type { Phase } from './phases.js';
-import type { Verdict } from './verdict.js';
-import { type WrittenScenario, waitOf } from './written.js';
+} from '@netreel/schedules';
+import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { type Phase, type Verdict, waitOf } from '@netreel/trials';
+import type { SearchedScenario } from './searched-scenario.js';
+
+export type Proposal = Pick<Schedule, 'plan' | 'strategy'>;
 
 /** One schedule of a trial. */
 export interface Schedule {
   readonly seed: number;
   readonly plan: Plan;
+  /** The name of the strategy that has proposed it; absent for a run without faults. */
+  readonly strategy?: string;
   /** Its faults, commands and seeds, as in a trial of its own. */
-  readonly steps: readonly WrittenStep[];
+  readonly steps: readonly ScheduleStep[];
   /** The number of faults and commands in the schedule. */
   readonly drawn: number;
   /** A trial with this schedule only. */
   readonly alone: Trial;
   /** A trial with all schedules and repairs up to this one; undefined if it would equal `alone`. */
   readonly together: Trial | undefined;
+}
+
+/** A trial and the schedules that it got through. Only the last of them can have failed. */
+export interface Outcome {
+  readonly schedules: readonly Schedule[];
+  readonly verdict: Verdict;
 }
 
 export interface SeriesTrial {
@@ -54,12 +61,12 @@ export class Series {
 
   /** `undisturbed` is the scenario's verdict without faults. */
   constructor(
-    private readonly written: WrittenScenario,
+    private readonly written: SearchedScenario,
     readonly budget: Budget,
     undisturbed?: Verdict,
     readonly interleaving?: Trial['interleaving'],
   ) {
-    const { steps, meanwhile } = written.trial;
+    const { steps, meanwhile } = written.undisturbed;
     const [from, to] = undisturbed?.quiet ?? [0, 0];
     const isLast = to > from && to - from === waitOf(steps.at(-1) ?? {});
     // Schedules can follow each other only if the set-up is over before the first fault, and no step or final check
@@ -91,27 +98,26 @@ export class Series {
     bugs: readonly string[],
     from: number,
     until: number,
-    planOf: (seed: number, isFirst: boolean) => Plan = (seed) => drawPlan(this.budget, seed),
+    propose: (seed: number, isFirst: boolean) => Proposal,
   ): SeriesTrial {
     const { budget, lengthNs = 0 } = this;
     const schedules: Schedule[] = [];
     const phases: Phase[] = [];
-    const all: WrittenStep[] = [];
+    const all: ScheduleStep[] = [];
     let cluster: Cluster = budget.cluster;
     let laterNs = 0;
     for (let seed = from; seed < until; seed++) {
-      const plan = planOf(seed, seed === from);
+      const { plan, strategy } = propose(seed, seed === from);
       const drawn = scheduleOf({ ...budget, cluster }, plan);
-      const first = drawn.length === 0 ? budget.between[0] : momentOf(drawn[0]!);
+      const first = drawn[0]?.at ?? budget.between[0];
       // An aimed schedule has the seeds of its parent.
-      const own = drawn.some(isSeed) ? drawn : [pinned({ seed }, first), ...drawn];
+      const own: ScheduleStep[] = drawn.some(isSeed) ? drawn : [{ type: 'seed', at: first, seed }, ...drawn];
       all.push(...own.map((step) => shifted(step, laterNs)));
       // The schedules of an application undo themselves.
       const needsRepairs = budget.application === undefined;
-      if (needsRepairs) cluster = clusterAfter(cluster, drawn);
-      const repaired = this.isPossible && needsRepairs ? repairs(drawn, cluster) : [];
-      const repairedAt = Math.max(budget.between[0] + laterNs + lengthNs - REPAIR_NS, momentOf(all.at(-1)!) + SECOND);
-      all.push(...repaired.map((step) => pinned(step, repairedAt)));
+      if (needsRepairs) cluster = clusterAfter(cluster, drawn.filter(isCommand));
+      const repairedAt = Math.max(budget.between[0] + laterNs + lengthNs - REPAIR_NS, all.at(-1)!.at + SECOND);
+      if (this.isPossible && needsRepairs) all.push(...repairs(drawn, cluster, repairedAt));
       laterNs += lengthNs;
       const until = budget.between[0] + laterNs;
       const alone = this.trial(bugs, own, budget.between[0] + lengthNs);
@@ -122,6 +128,7 @@ export class Series {
       schedules.push({
         seed,
         plan,
+        ...(strategy !== undefined && { strategy }),
         steps: own,
         drawn: own.filter((step) => !isSeed(step)).length,
         alone,
@@ -136,8 +143,8 @@ export class Series {
   }
 
   /** Builds a trial whose last wait ends at `until`. */
-  private trial(bugs: readonly string[], meanwhile: readonly WrittenStep[], until: SimTime): Trial {
-    const { trial } = this.written;
+  private trial(bugs: readonly string[], meanwhile: readonly ScheduleStep[], until: SimTime): Trial {
+    const trial = this.written.undisturbed;
     const steps =
       this.lengthNs === undefined
         ? trial.steps

@@ -8,14 +8,14 @@ import {
   aimedAgain,
   endOf,
   inOrderOfTime,
+  isCommand,
+  isFault,
   isSeed,
-  momentOf,
   shrunk,
-  undoOf,
   withFewerBugs,
-} from '@netreel/world';
+} from '@netreel/schedules';
+import type { Failure } from '@netreel/trials';
 import type { ScheduleRunner } from './schedule-runner.js';
-import type { Failure } from './verdict.js';
 
 /** The most runs spent on one failure. */
 export const SHRINK_RUNS_MAX = 600;
@@ -80,12 +80,11 @@ export class Shrinker {
   /** Rounding must not move a fault of an application into the set-up or the quiet phase. */
   private boundsOf({ meanwhile }: Trial): (candidate: Trial) => boolean {
     if (this.budget?.application === undefined) return () => true;
-    const from = Math.min(this.budget.between[0], ...meanwhile.map(momentOf));
+    const from = Math.min(this.budget.between[0], ...meanwhile.map(({ at }) => at));
     const to = Math.max(this.budget.application.healedAt, ...meanwhile.map(endOf));
     return (candidate) =>
       candidate.meanwhile.every(
-        (step) =>
-          momentOf(step) >= from && endOf(step) <= to && undoOf(step).every((undo) => momentOf(undo) > momentOf(step)),
+        (step) => step.at >= from && endOf(step) <= to && !(isCommand(step) && step.undo && step.undo.at <= step.at),
       );
   }
 
@@ -93,12 +92,12 @@ export class Shrinker {
   private async aimedWithFewer(trial: Trial, test: typeof this.fails): Promise<Trial | undefined> {
     const { budget } = this;
     const faults = trial.meanwhile.filter((step) => !isSeed(step));
-    const step = faults.filter((each) => aimOf(each) !== undefined).at(-1);
+    const step = faults.filter(isFault).filter(aimOf).at(-1);
     if (budget === undefined || step === undefined) return undefined;
     for (const earlier of faults.slice(0, faults.indexOf(step))) {
       if (this.runs++ >= SHRINK_RUNS_MAX || this.host.isInterrupted()) break;
       const rest = trial.meanwhile.filter((each) => each !== earlier && each !== step);
-      const past = rest.filter((each) => momentOf(each) < momentOf(step));
+      const past = rest.filter((each) => each.at < step.at);
       const report = await this.runner.run({ ...trial, meanwhile: past }, { moments: budget.between });
       const moments = report === undefined || 'refused' in report ? [] : (report.moments ?? []);
       const alike = moments.filter(({ label }) => label === aimOf(step)?.label).slice(0, AIMS_MAX);
@@ -140,7 +139,7 @@ function reseeded(trial: Trial): Trial[] {
   return Array.from({ length: OTHER_SEEDS }, (_, index) => ({
     ...trial,
     meanwhile: trial.meanwhile.map((step) =>
-      isSeed(step) ? { ...step, seed: Number(step['seed']) + (index + 1) * SEED_STEP } : step,
+      isSeed(step) ? { ...step, seed: step.seed + (index + 1) * SEED_STEP } : step,
     ),
   }));
 }

@@ -1,9 +1,8 @@
 import { ScenarioData, ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { localPool } from './pool/worker-pool.js';
+import { localPool, runTrial } from '@netreel/trials';
 import { Search } from './search.js';
-import { runTrial } from './trial.js';
-import { WrittenScenario } from './written.js';
+import { SearchedScenario } from './searched-scenario.js';
 
 const SERVER = [{ host1: 'docker network create net' }, { host1: 'docker run -d --name web --network net nginx' }];
 const CUT = { fault: { cut: 1, container: 'web', for: '3s' } };
@@ -21,7 +20,7 @@ it('a storm ends its run, is reported once, and the search goes on', async () =>
     explore: { faults: 1, between: ['5s', '6s'], kinds: [], operations: [], steps: [CUT] },
   };
   const source = new ScenarioText('a.yaml', JSON.stringify(file));
-  const written = new WrittenScenario(source, scenarioOf(source).lab);
+  const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
   const host = { isOver: () => false, isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined };
   const search = new Search(written, { pool: localPool(), cache: undefined, ...host }, {});
@@ -31,7 +30,7 @@ it('a storm ends its run, is reported once, and the search goes on', async () =>
   const failure = { check: 'no-reconnect-storms', detail: expect.stringMatching(detail) };
   expect([search.runs, search.findings]).toMatchObject([2, [{ failure, unfinished: 'storm', shrinkRuns: 0 }]]);
 
-  const again = runTrial(scenarioOf(new ScenarioData(written.with(search.findings[0]!.trial, written.seed))));
+  const again = runTrial(scenarioOf(new ScenarioData(written.contentOf(search.findings[0]!.trial, written.seed))));
   expect(again.failures).toMatchObject([failure]);
   expect(again.virtualNs).toBeLessThan(10 * SECOND);
 });

@@ -1,10 +1,11 @@
 // Finds where in a real program's code a failure began: at its crash, or in the threads that had fallen behind.
 
 import type { ThreadStack } from '@netreel/lab';
-import { type SimTime, formatTime } from '@netreel/sim';
-import { type Trial, type WrittenStep, endOf, momentOf } from '@netreel/world';
+import { type Trial, hasKind } from '@netreel/schedules';
+import type { SimTime } from '@netreel/sim';
+import { CRASH_CHECK, type Failure, isSame } from '@netreel/trials';
+import type { Located } from './finding.js';
 import type { ScheduleRunner } from './schedule-runner.js';
-import { CRASH_CHECK, type Failure, isSame } from './verdict.js';
 
 export interface Narrowing {
   readonly trial: Trial;
@@ -12,16 +13,6 @@ export interface Narrowing {
   readonly stallAt?: SimTime;
   readonly runs: number;
 }
-
-export interface Located {
-  /** As the trial has it, with the suspects beside its operations. */
-  readonly failure: Failure;
-  /** The latest comes first. */
-  readonly stacks?: readonly ThreadStack[];
-  readonly stacksProblem?: string;
-}
-
-const faultOf = (step: WrittenStep): WrittenStep => (step['fault'] ?? {}) as WrittenStep;
 
 /**
  * Ends the fault `stall` after a stall with which the trial fails, and without which it passes. A shorter fault keeps
@@ -33,13 +24,13 @@ export async function narrowStalls(
   failure: Failure,
   isStopped: () => boolean,
 ): Promise<Narrowing> {
-  const step = trial.meanwhile.filter((each) => 'stall' in faultOf(each)).at(-1);
+  const step = trial.meanwhile.filter((each) => hasKind(each, 'stall')).at(-1);
   if (step === undefined || isStopped()) return { trial, runs: 0 };
-  const [from, until] = [momentOf(step), 'for' in faultOf(step) ? endOf(step) : Infinity];
+  const [from, until] = [step.at, step.at + (step.forNs ?? Infinity)];
   const listed = (await runner.verdictOf(trial, { stacks: {} }))?.stacks?.stalls ?? [];
   const stalls = listed.filter(([turnAt]) => turnAt >= from && turnAt < until);
   const keeping = (count: number): Trial => {
-    const shorter = { ...step, fault: { ...faultOf(step), for: formatTime(stalls[count - 1]![0] + 1 - from) } };
+    const shorter = { ...step, forNs: stalls[count - 1]![0] + 1 - from };
     return { ...trial, meanwhile: trial.meanwhile.map((each) => (each === step ? shorter : each)) };
   };
   let [passing, failing, runs] = [0, stalls.length, 1];
@@ -56,7 +47,7 @@ export async function narrowStalls(
 
 /** Runs the trial once more for its stacks. */
 export async function locate(runner: ScheduleRunner, { trial, stallAt }: Narrowing, known: Failure): Promise<Located> {
-  const powerLossesAt = trial.meanwhile.filter((step) => 'power-loss' in faultOf(step)).map(momentOf);
+  const powerLossesAt = trial.meanwhile.filter((step) => hasKind(step, 'power-loss')).map(({ at }) => at);
   const crashes = { container: known.check === CRASH_CHECK ? known.container : undefined, at: known.at };
   const verdict = await runner.verdictOf(trial, {
     stacks: { ...(stallAt !== undefined && { stallAt }), powerLossesAt, crashes },

@@ -1,8 +1,8 @@
 // Which containers and hosts a search may hit. It spares what judges the run, and what could not come back.
 
 import { type ScenarioSource, didYouMean } from '@netreel/scenario';
+import type { Resident } from '@netreel/trials';
 import type { CommandStep, Step } from '@netreel/world';
-import type { Resident } from './inventory.js';
 
 export interface TargetChoice {
   readonly targets: readonly Resident[];

@@ -1,9 +1,9 @@
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
-import { isSeed } from '@netreel/world';
-import { Deadline } from './deadline.js';
-import { type WorkerPool, localPool } from './pool/worker-pool.js';
-import { Search, type SearchHost, type SearchOptions } from './search.js';
-import { WrittenScenario } from './written.js';
+import { isSeed } from '@netreel/schedules';
+import { Deadline, type WorkerPool, localPool } from '@netreel/trials';
+import type { SearchOptions } from './search-options.js';
+import { Search, type SearchHost } from './search.js';
+import { SearchedScenario } from './searched-scenario.js';
 
 /** Each schedule types `line`, and the last step fails once it has. */
 async function searched(line: string, options: SearchOptions, host: Partial<SearchHost> = {}) {
@@ -14,7 +14,7 @@ steps: [{ wait: 1000h }, { host1: test ! -e /hit }]
 explore: { faults: 3, between: [1s, 2s], kinds: [], operations: [], steps: [{ host1: "${line}" }] }`,
   );
   const search = new Search(
-    new WrittenScenario(source, scenarioOf(source).lab),
+    new SearchedScenario(source, scenarioOf(source).lab),
     {
       pool: localPool(),
       cache: undefined,

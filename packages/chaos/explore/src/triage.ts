@@ -1,52 +1,28 @@
 // Turns failed runs into findings: confirms each failure, attributes it to known bugs, shrinks it, and drops repeats.
 // A known bug is fixed in all runs after it was found, so that it hides no other.
 
+import { type Budget, type ScheduleStep, type Trial, causesOf, isSeed, roleOf } from '@netreel/schedules';
 import type { QuirkName } from '@netreel/sim';
-import { STORM_CHECK } from '@netreel/views';
-import { type Budget, type Trial, type WrittenStep, causesOf, isSeed, roleOf } from '@netreel/world';
-import type { Deadline } from './deadline.js';
-import type { ScheduleRunner } from './schedule-runner.js';
-import type { SearchOptions } from './search.js';
-import type { Schedule } from './series.js';
-import { type ShrinkHost, Shrinker } from './shrinker.js';
-import { type Located, locate, narrowStalls } from './suspects.js';
-import { UndecidedRuns } from './undecided-runs.js';
-import { isVaried, withoutVariations } from './variations.js';
 import {
   CRASH_CHECK,
+  type Deadline,
   type Failure,
   type FailureSignature,
   TIMED_OUT,
   type Verdict,
   isSame,
   isTimedOut,
-} from './verdict.js';
-
-/** A failure with the smallest trial that has it. */
-export interface Finding extends Located {
-  /** The seed of the schedule that had it. */
-  readonly run: number;
-  /** The scenario's seed, which holds until the trial sets another. */
-  readonly seed: number;
-  readonly trial: Trial;
-  /** The known bugs that it needs; empty if it happens with all of them fixed. */
-  readonly causes: readonly QuirkName[];
-  /** Faults and commands before shrinking. */
-  readonly drawn: number;
-  /** Runs until it was found. */
-  readonly after: number;
-  readonly shrinkRuns: number;
-  /** The step that the search's time did not suffice for, or the repetition that failed under measured computing.
-   * A storm is neither attributed nor shrunk, nor is a race that any change of timing hides.
-   * Without attribution, `causes` says nothing. */
-  readonly unfinished?: 'attribution' | 'shrinking' | 'repetition' | 'storm' | 'timing';
-}
-
-/** A trial and the schedules that it got through. Only the last of them can have failed. */
-export interface Outcome {
-  readonly schedules: readonly Schedule[];
-  readonly verdict: Verdict;
-}
+} from '@netreel/trials';
+import { STORM_CHECK } from '@netreel/views';
+import type { Finding } from './finding.js';
+import type { ScheduleRunner } from './schedule-runner.js';
+import type { SearchOptions } from './search-options.js';
+import { withLongerWait } from './searched-scenario.js';
+import type { Outcome } from './series.js';
+import { type ShrinkHost, Shrinker } from './shrinker.js';
+import { locate, narrowStalls } from './suspects.js';
+import { UndecidedRuns } from './undecided-runs.js';
+import { isVaried, withoutVariations } from './variations.js';
 
 export type Found = (finding: Finding) => unknown;
 
@@ -89,7 +65,7 @@ export class Triage {
     private readonly options: SearchOptions,
   ) {
     this.undecided = new UndecidedRuns(runner.written.failsUndecided);
-    this.bugs = runner.written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
+    this.bugs = runner.written.undisturbed.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
   }
 
   /** Whether all findings that were asked for are there. */
@@ -198,7 +174,7 @@ export class Triage {
       trial.hosts.includes(host)
         ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name))
         : undefined;
-    const causes = (steps: readonly WrittenStep[]): string[] =>
+    const causes = (steps: readonly ScheduleStep[]): string[] =>
       this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
     const known = this.findings
       .filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
@@ -223,7 +199,7 @@ export class Triage {
 
   /** The trial with the grace period added to its wait, if that concerns the failure. */
   private patient(trial: Trial, { isFinal }: Failure): Trial {
-    return isFinal === true && this.graceNs > 0 ? this.runner.written.withLongerWait(trial, this.graceNs) : trial;
+    return isFinal === true && this.graceNs > 0 ? withLongerWait(trial, this.graceNs) : trial;
   }
 
   private async investigate(failing: Trial, failure: Failure, run: number, isAnotherCause = false): Promise<void> {
@@ -318,8 +294,8 @@ export class Triage {
   }
 
   /** The steps that are not the scenario's own. */
-  private drawnOf(steps: readonly WrittenStep[]): WrittenStep[] {
-    return steps.filter((step) => !this.runner.written.trial.meanwhile.includes(step));
+  private drawnOf(steps: readonly ScheduleStep[]): ScheduleStep[] {
+    return steps.filter((step) => !this.runner.written.undisturbed.meanwhile.includes(step));
   }
 
   private isStopped(): boolean {

@@ -1,9 +1,12 @@
-import type { Trial } from '@netreel/world';
+import type { Trial } from '@netreel/schedules';
+import type { Verdict } from '@netreel/trials';
 import { UndecidedRuns } from './undecided-runs.js';
-import type { Verdict } from './verdict.js';
 
 const PLAIN: Trial = { bugs: [], hosts: ['host1'], steps: [], meanwhile: [] };
-const VARIED: Trial = { ...PLAIN, meanwhile: [{ at: '1s', fault: { surge: 'items' }, variation: 'surges' }] };
+const VARIED: Trial = {
+  ...PLAIN,
+  meanwhile: [{ type: 'fault', at: 0, kinds: [], keys: { surge: 'items' }, variation: 'surges' }],
+};
 
 const verdictOf = (reason: string, isTolerated = true): Verdict => ({
   failures: [],

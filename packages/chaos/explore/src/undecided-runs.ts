@@ -1,11 +1,11 @@
 // Counts the runs of a search that have an undecided check, by check and reason.
 
 import { doubtLines } from '@netreel/lab';
+import type { Trial } from '@netreel/schedules';
+import { type UndecidedCheck, type Verdict, withoutNumbers } from '@netreel/trials';
 import { anomalyLines } from '@netreel/views';
-import type { Trial } from '@netreel/world';
 import { scheduleLines } from './finding-lines.js';
 import { isVaried } from './variations.js';
-import { type UndecidedCheck, type Verdict, withoutNumbers } from './verdict.js';
 
 export interface UndecidedSummary {
   /** The schedules with an undecided check. The run without faults is not among them. */

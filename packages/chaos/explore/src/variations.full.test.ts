@@ -1,10 +1,10 @@
 // What a search varies beside its faults, on a small store whose mistakes need a variation each.
 
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
+import { localPool } from '@netreel/trials';
 import { scheduleLines } from './finding-lines.js';
-import { localPool } from './pool/worker-pool.js';
 import { Search } from './search.js';
-import { WrittenScenario } from './written.js';
+import { SearchedScenario } from './searched-scenario.js';
 
 const STORE = `
 const fs = require('fs');
@@ -36,7 +36,7 @@ async function searched(habit: string, explore: object, count: number, keys = {}
   ];
   const file = { defaults: 3, hosts: 1, behaviour: 'fixed', files: { 'db.js': STORE }, steps, explore, ...keys };
   const source = new ScenarioText('store.yaml', JSON.stringify(file));
-  const written = new WrittenScenario(source, scenarioOf(source).lab);
+  const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
   const host = { isOver: () => false, isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined };
   const options = { asFound: true, stopAtFirst: habit !== 'starts-once' };

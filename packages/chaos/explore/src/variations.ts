@@ -1,11 +1,11 @@
 // What a search may vary in a scenario beside its faults, and what it leaves unjudged in such runs.
 
 import type { ExploreShape } from '@netreel/scenario';
+import { type Moment, type Trial, type Variations, variationOf } from '@netreel/schedules';
+import { type Failure, type Resident, TIMED_OUT, type Verdict, isSame } from '@netreel/trials';
 import { STORM_CHECK } from '@netreel/views';
-import { type Moment, type Step, type Trial, type Variations, variationOf } from '@netreel/world';
-import type { Resident } from './inventory.js';
+import type { Step } from '@netreel/world';
 import { type TargetChoice, hostsWorkload, isNamed } from './targets.js';
-import { type Failure, TIMED_OUT, type Verdict, isSame } from './verdict.js';
 
 /** `moments` are those of the run without faults. */
 export function variationsOf(
@@ -23,7 +23,7 @@ export function variationsOf(
     && stated.hosts?.includes(each.host) !== false;
   const containers = [...targets, ...[...spared.keys()].filter(hasWorkload)];
   const namesOf = (residents: readonly Resident[]): string[] => [...new Set(residents.map((each) => each.reference))];
-  const syncs = moments.some(({ kind, text }) => kind === 'file' && /^called f?sync\b/.test(text));
+  const syncs = moments.some(({ isSync }) => isSync);
   return {
     'stalls': stated.stalls ? namesOf(containers.filter(({ isReal }) => isReal)) : [],
     'slow-syncs': stated['slow-syncs'] && syncs ? namesOf(containers) : [],

@@ -3,7 +3,6 @@
 import { lstatSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { EXIT, UserError, pathError, writeWhole } from '@netreel/errors';
-import type { LabProcess, StartedLab } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
 import { realImagesObstacle } from '@netreel/lab';
 import {
@@ -16,6 +15,7 @@ import {
 } from '@netreel/project';
 import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
+import type { LabProcess, StartedLab } from '@netreel/trials';
 import { recordingOf } from './collect/har/recording.js';
 import type { Interaction } from './collect/interactive.js';
 import { LabOffer } from './collect/offer.js';

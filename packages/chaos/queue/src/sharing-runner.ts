@@ -1,7 +1,7 @@
 // Hands the runs of a sweep to a runner in the order, and with the hints, that let them share their starts.
 
-import { type CopyTimes, StartPlan } from '@netreel/explore';
 import { measuresNetwork, readScenario } from '@netreel/scenario';
+import { type CopyTimes, StartPlan } from '@netreel/trials';
 import type { Scenario } from '@netreel/world';
 import type { Progress, RunResult, RunTask, ScenarioRunner } from './task.js';
 

@@ -1,8 +1,8 @@
 // What submitters, workers and job processes exchange. All of it is JSON, and both ends run the same build.
 
-import type { CopyTimes, PortableScenario, Report, StartHint, TrialBatch } from '@netreel/explore';
 import type { ImageOffer } from '@netreel/images';
 import type { LiveOptions, Outcome } from '@netreel/lab';
+import type { CopyTimes, PortableScenario, Report, StartHint, TrialBatch } from '@netreel/trials';
 import type { StepResult } from '@netreel/world';
 
 export interface RunTask extends PortableScenario {

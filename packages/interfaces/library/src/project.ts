@@ -2,12 +2,12 @@
 
 import { join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
-import { SharedStarts, fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
 import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
 import { adviceOf, initProject, serviceReports } from '@netreel/init';
 import { type DrillRequest, type ProjectContext, drillProject } from '@netreel/project';
 import { MILLISECOND, MINUTE, type EngineVersion, engineNamed, engineVersions } from '@netreel/sim';
+import { SharedStarts, fastPool, localPool } from '@netreel/trials';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
 import { nearestPlaces } from './recording.js';

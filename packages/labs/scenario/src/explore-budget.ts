@@ -1,17 +1,18 @@
 // The key `explore` of a scenario as the budget of a search.
 
+import { type Budget, DRIVERS, OPERATION_KINDS, type WrittenStep, clusterOf, kindsFor } from '@netreel/schedules';
 import { RandomStream, SECOND, hasRealImages } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
-import { type Budget, DRIVERS, OPERATION_KINDS, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
 import { checked } from './checked.js';
 import { withDraws } from './draw.js';
 import { type ExploreShape, PATTERNS, exploreShape } from './explore-shape.js';
-import { FAULT_PATTERNS } from './faults/kinds.js';
+import { FAULT_PATTERNS, FAULT_TRAITS } from './faults/kinds.js';
 import type { KnownNodes } from './faults/row.js';
 import { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
 import type { ScenarioSource } from './position.js';
 import { StepReader } from './read-step.js';
 import { checkHost, knownOf, scenarioOf } from './read.js';
+import { scheduleStepOf } from './schedule-step.js';
 import { scenarioShape } from './shape.js';
 
 /** The key `explore` as the file states it. */
@@ -50,11 +51,11 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
     const names = kinds.map(({ name }) => name).join(', ');
     throw source.error(['explore', 'kinds'], `${names}: needs two hosts, and this scenario has one`);
   }
-  const drawStep = (step: WrittenStep, stream: RandomStream): WrittenStep =>
+  const withValues = (step: WrittenStep, stream: RandomStream): WrittenStep =>
     withDraws(step, stream, hosts) as WrittenStep;
   const steps = explore.steps as readonly WrittenStep[];
   steps.forEach((step, place) =>
-    checkOwnStep(source, place, drawStep(step, new RandomStream(1, '')), {
+    checkOwnStep(source, place, withValues(step, new RandomStream(1, '')), {
       ...knownOf(hosts, shape.outside),
       underlay,
       groups: own.flatMap((step) => (step.kind === 'command' && step.workload?.group) || []),
@@ -77,7 +78,8 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
     addresses,
     sites,
     steps,
-    drawStep,
+    drawStep: (step, at, stream) => scheduleStepOf(withValues(step, stream), hosts, at),
+    faultKinds: FAULT_TRAITS,
     hasRealImages: hasRealImages(lab.images),
   };
 }

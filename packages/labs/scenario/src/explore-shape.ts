@@ -1,6 +1,6 @@
 // What a search may do to a scenario: the key `explore` of its file.
 
-import { DRIVERS, OPERATION_KINDS, type Pattern } from '@netreel/world';
+import { DRIVERS, OPERATION_KINDS, type Pattern } from '@netreel/schedules';
 import { z } from 'zod';
 import { FAULT_PATTERNS, PATTERNS_FOR_PROGRAMS } from './faults/kinds.js';
 import { SITE_PATTERNS } from './faults/sites.js';

@@ -101,3 +101,4 @@ export { type Combination, type Sweep, combinationsOf, ignoredExperiment, sweptV
 export { evidenceKeys } from './evidence-shape.js';
 export { changeKeys } from './changes-shape.js';
 export { faultStepOf } from './faults/step.js';
+export { scheduleStepOf } from './schedule-step.js';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { drawSchedule } from '@netreel/world';
+import { drawSchedule, writtenSchedule } from '@netreel/schedules';
 import { readBudget } from './explore-budget.js';
 import { ScenarioText } from './position.js';
 import { readScenario, readScenarioFile } from './read.js';
@@ -45,7 +45,7 @@ explore:
     ),
     [0, 30e9],
   );
-  const faults = drawSchedule(budget, 1).map(({ fault }) => fault as { kill: string; for: string });
+  const faults = writtenSchedule(drawSchedule(budget, 1)).map(({ fault }) => fault as { kill: string; for: string });
   expect(new Set(faults.map(({ kill }) => kill))).toEqual(new Set(['a1', 'a2']));
   expect(new Set(faults.map((fault) => fault.for)).size).toBeGreaterThan(10);
 });

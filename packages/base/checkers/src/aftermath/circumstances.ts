@@ -1,7 +1,6 @@
 // What happened in a lab beside one workload, as its history has recorded it.
 
-import type { Span } from '../evidence.js';
-import type { ClientHistory } from '../history.js';
+import type { ClientHistory, Span } from '../history.js';
 
 export interface Circumstances {
   readonly source: DataSource;

@@ -6,14 +6,13 @@
 import { type Anomaly, isAnsweredRead } from '../anomaly.js';
 import { DATA_TYPES } from '../data-types/all.js';
 import { COPIES_DIFFER } from '../divergence.js';
-import type { Span } from '../evidence.js';
-import type { ClientHistory, ClientOperation } from '../history.js';
+import { type ClientHistory, type ClientOperation, type Span, followsWork } from '../history.js';
 import { type HistoryQuestion, judgeClientHistory, verdictOf } from '../judge.js';
 import { findLostWrites } from '../lost-writes.js';
 import { type Undecided, type Verdict, failed, undecided, worstOf } from '../verdict.js';
 import { type Circumstances, disturbancesIn, meet } from './circumstances.js';
 import { type Excuse, excuseOfChange, excuseOfSilence, isEmpty } from './excuses.js';
-import { type Change, type KeyHistory, followsWork, keyHistoriesOf } from './key-history.js';
+import { type Change, type KeyHistory, keyHistoriesOf } from './key-history.js';
 
 export interface JudgedEpochs {
   readonly result: Verdict;

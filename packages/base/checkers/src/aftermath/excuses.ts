@@ -2,8 +2,7 @@
 // of its data, and only a side effect between them can have made it.
 
 import { firstReadOf } from '../anomaly.js';
-import type { Span } from '../evidence.js';
-import type { ClientOperation } from '../history.js';
+import type { ClientOperation, Span } from '../history.js';
 import { canonical, itemsOf } from '../models.js';
 import type { Doubt } from '../verdict.js';
 import { type SideEffect, disturbancesIn, meet } from './circumstances.js';

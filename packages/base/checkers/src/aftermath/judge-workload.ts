@@ -2,15 +2,14 @@
 
 import { isAnsweredRead } from '../anomaly.js';
 import { DATA_TYPES } from '../data-types/all.js';
-import { type Span, workEndOf } from '../evidence.js';
-import type { ClientHistory } from '../history.js';
+import { workEndOf } from '../evidence.js';
+import { type ClientHistory, type Span, followsWork } from '../history.js';
 import { type HistoryQuestion, judgeClientHistory, verdictOf } from '../judge.js';
 import { findSlip } from '../slips.js';
 import { PASSED, type Verdict, failed, undecided } from '../verdict.js';
 import { type Circumstances, disturbancesIn, isCalm } from './circumstances.js';
 import { Epochs, type JudgedEpochs, endedClients } from './epochs.js';
 import { askForIntent, excuseOfSilence } from './excuses.js';
-import { followsWork } from './key-history.js';
 
 export type WorkloadVerdict = Verdict & Omit<JudgedEpochs, 'result'>;
 

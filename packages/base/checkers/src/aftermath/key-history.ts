@@ -1,16 +1,14 @@
 // One key of a history: what the clients did to it, and what the reads after their work saw.
 
 import { byKey, firstReadOf, isAnsweredRead } from '../anomaly.js';
-import { DATA_TYPES, type DataTypeName } from '../data-types/all.js';
-import { type ClientHistory, type ClientOperation, DECLINED } from '../history.js';
+import { DATA_TYPES } from '../data-types/all.js';
+import { type ClientHistory, type ClientOperation, DECLINED, type DataTypeName, followsWork } from '../history.js';
 
 /** Two consecutive answers of one target that differ. */
 export interface Change {
   readonly before: ClientOperation;
   readonly after: ClientOperation;
 }
-
-export const followsWork = ({ phase }: ClientOperation): boolean => phase === 'repeated' || phase === 'final';
 
 /** A transaction counts as its appends. */
 export function keyHistoriesOf({ data, operations }: ClientHistory): KeyHistory[] {

@@ -1,6 +1,6 @@
 // The data types, by the names that histories have for them.
 
-import type { ClientOperation } from '../history.js';
+import type { ClientOperation, DataTypeName } from '../history.js';
 import { accounts } from './accounts.js';
 import { list, set } from './collections.js';
 import { counter } from './counter.js';
@@ -14,7 +14,6 @@ import { transactions } from './transactions.js';
 
 const ALL = { register, set, list, counter, accounts, queue, lock, transactions, subscriptions, custom };
 
-export type DataTypeName = keyof typeof ALL;
 export type ChangeName = { [Name in DataTypeName]: keyof (typeof ALL)[Name]['changes'] }[DataTypeName];
 export type CheckName = { [Name in DataTypeName]: keyof (typeof ALL)[Name]['checks'] }[DataTypeName];
 

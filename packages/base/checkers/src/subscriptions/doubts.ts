@@ -2,8 +2,7 @@
 // up, and a reader that was refused to the end.
 
 import type { SideEffect } from '../aftermath/circumstances.js';
-import { followsWork } from '../aftermath/key-history.js';
-import type { ClientHistory, ClientOperation } from '../history.js';
+import { type ClientHistory, type ClientOperation, followsWork } from '../history.js';
 import { type Doubt, type Verdict, undecided } from '../verdict.js';
 import { laggingReadersOf } from './check.js';
 

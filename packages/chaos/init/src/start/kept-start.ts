@@ -2,15 +2,8 @@
 // copy, and gets back their results with all that the lab's observers have seen.
 
 import type { ReachEvent } from '@netreel/drill';
-import {
-  type BareResult,
-  LabProcess,
-  type StartedLab,
-  bareResultOf,
-  isTrustedCopy,
-  startedLab,
-} from '@netreel/explore';
 import { type SimTime, hasRealImages } from '@netreel/sim';
+import { type BareResult, LabProcess, type StartedLab, bareResultOf, isTrustedCopy, startedLab } from '@netreel/trials';
 import type { LabScript, StepOrder, TrialLab } from '../script/trial-lab.js';
 import type { ProjectStart, Sample } from './project-start.js';
 import type { Observations } from './trial-watch.js';

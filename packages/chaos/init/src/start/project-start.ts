@@ -2,10 +2,10 @@
 // journal would make a copy of the process unsafe.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { TrialRun } from '@netreel/explore';
 import { BufferedHistory, type RealClients, type Recorder, type RunObserver, recordToEnd } from '@netreel/lab';
 import type { ProjectContext } from '@netreel/project';
 import type { ReportRedaction } from '@netreel/share';
+import { TrialRun } from '@netreel/trials';
 import type { Ending } from '@netreel/world';
 import type { LabScript, TrialLab } from '../script/trial-lab.js';
 import { ContainerExits, type CrashLoop } from './container-exits.js';

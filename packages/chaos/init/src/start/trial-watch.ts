@@ -2,10 +2,10 @@
 // its stand-ins.
 
 import { type Census, type Flow, FlowTally, ReachLog, censusOf, lookupsIn } from '@netreel/drill';
-import type { TrialRun } from '@netreel/explore';
 import { type PacketObserver, watchPackets } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import type { Commit } from '@netreel/sim';
+import type { TrialRun } from '@netreel/trials';
 import { type CaveatGroup, type LabFold, standInsOf } from '@netreel/views';
 import { MARKER_PATTERNS } from '../http/markers.js';
 import { type EndState, endStateOf } from './end-state.js';

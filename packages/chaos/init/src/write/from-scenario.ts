@@ -3,7 +3,6 @@
 import { statSync } from 'node:fs';
 import { type Observation, type Written, describeCheck, isRunning, servicesOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
 import { type ProjectContext, SCENARIO_FILE } from '@netreel/project';
 import {
   NEWEST_GENERATION,
@@ -13,8 +12,9 @@ import {
   readTextFile,
   scenarioOf,
 } from '@netreel/scenario';
+import type { WrittenStep } from '@netreel/schedules';
 import { sharing, unusedEntries } from '@netreel/share';
-import type { WrittenStep } from '@netreel/world';
+import { WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/trials';
 import { type Answers, type Endpoint, requestsOf, targetKeys, urlOf } from '../project/requests.js';
 import { LASTING } from '../project/traffic.js';
 import { ASSUMED_START, CLUSTER_IDLE } from './scenario-text.js';

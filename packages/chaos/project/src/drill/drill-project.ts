@@ -19,11 +19,11 @@ import {
   unusedAcceptances,
   worstOf,
 } from '@netreel/drill';
-import { Deadline, type WorkerPool } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
 import { drillShape } from '@netreel/scenario';
 import { ReportRedaction, missedFolders, unusedImages } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
+import { Deadline, type WorkerPool } from '@netreel/trials';
 import type { ProjectContext } from '../context.js';
 import { requireImages } from '../images/require.js';
 import { type DrillHost, type DrillResult, runDrill } from './drill.js';

@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { type DrillFaultName, type DrillPlan, PRESETS, mustBeRule } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { WrittenScenario, slugOf } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
 import {
   DRILL_FAULT_NAMES,
@@ -27,6 +26,7 @@ import {
 } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
+import { WrittenScenario, slugOf } from '@netreel/trials';
 import type { Scenario } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { backupPlanOf, columnsWith } from './backup-plan.js';

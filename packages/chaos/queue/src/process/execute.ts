@@ -3,7 +3,6 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { HeldStart, type TrialBatch, type WorkerPool, executeBatch, fastPool } from '@netreel/explore';
 import {
   LiveService,
   type Paths,
@@ -17,6 +16,7 @@ import {
 import { isKept, keepBundle } from '@netreel/protocol';
 import { ScenarioData, readScenario, scenarioOf } from '@netreel/scenario';
 import { type PackedRun, packRun } from '@netreel/run-store';
+import { HeldStart, type TrialBatch, type WorkerPool, executeBatch, fastPool } from '@netreel/trials';
 import { type LabTask, type RunTask, isOfDrill } from '../task.js';
 import type { ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 

@@ -1,8 +1,8 @@
 // The messages between a job process and its parent.
 
-import type { Report } from '@netreel/explore';
 import type { LiveOptions, Paths } from '@netreel/lab';
 import type { PackedRun } from '@netreel/run-store';
+import type { Report } from '@netreel/trials';
 import type { Completion, Progress, RunResult, Task } from '../task.js';
 
 export interface ProcessRequest<T extends Task = Task> {

@@ -3,11 +3,11 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeUserFile } from '@netreel/errors';
-import type { TrialExecutor } from '@netreel/explore';
 import { type Paths, keepBuild, trustChecks } from '@netreel/lab';
 import { bundlesOf, checkName } from '@netreel/runtime';
 import type { Scenario } from '@netreel/world';
 import { readScenario } from '@netreel/scenario';
+import type { TrialExecutor } from '@netreel/trials';
 import type { LabTask, PlacedLab, Progress, ScenarioRunner } from '../task.js';
 import { imagesFor } from './images.js';
 import { type Needs, Submission, type SubmitOptions } from './submission.js';

@@ -3,9 +3,9 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { EXIT, UserError, isDiskFull } from '@netreel/errors';
-import { Deadline, type SharedStarts, writeScenario } from '@netreel/explore';
 import { type Cell, type WorkShare, type Written, failsDrill } from '@netreel/drill';
 import type { FinishedDrill } from '@netreel/project';
+import { Deadline, type SharedStarts, writeScenario } from '@netreel/trials';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { tellOfFullDisk } from './full-disk.js';

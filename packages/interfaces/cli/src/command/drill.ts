@@ -3,12 +3,12 @@
 import { join, relative, resolve } from 'node:path';
 import { EXIT, UserError, mustBeWritable } from '@netreel/errors';
 import { type DrillReport, failsDrill, markOf, worstFindingWords } from '@netreel/drill';
-import { type LabProcess, SharedStarts, type StartedLab } from '@netreel/explore';
 import { type DrillRequest, type FinishedDrill, SameVersion, drillProject } from '@netreel/project';
 import type { Impact, Variables } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import { counted } from '@netreel/text';
+import { type LabProcess, SharedStarts, type StartedLab } from '@netreel/trials';
 import { drillJunit } from '../report/drill/junit.js';
 import { drillMarkdown } from '../report/drill/markdown.js';
 import { profileLines, progressWords } from '../report/drill/progress.js';

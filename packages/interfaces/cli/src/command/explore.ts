@@ -4,14 +4,15 @@ import { randomUUID } from 'node:crypto';
 import { join, relative } from 'node:path';
 import { type EngineVersion, hasRealImages } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import { bare } from '@netreel/world';
-import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, findingLines, slugOf, withRecordedRun,
-  readSearch, undecidedLines } from '@netreel/explore';
 import { EXIT, mustBeWritable, writeUserFile } from '@netreel/errors';
+import { FindingWriter, Search, SearchLog, SearchedScenario, findingLines, readSearch, undecidedLines,
+  withRecordedRun } from '@netreel/explore';
 import { ScenarioText, type Variables,
   ignoredExperiment, readScenarioFile, scenarioOf, uncachedCheckOf } from '@netreel/scenario';
 import { buildKey } from '@netreel/lab';
+import { writtenStep } from '@netreel/schedules';
 import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
+import { ResultCache, slugOf } from '@netreel/trials';
 import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
 import { undecidedRemark } from '../report/outcome.js';
@@ -57,7 +58,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const scenario = scenarioOf(source);
   [...unusedEntries(scenario), ...ignoredExperiment(source)].forEach(context.notice);
   const redaction = new ReportRedaction(scenario);
-  const written = new WrittenScenario(source, scenario.lab);
+  const written = new SearchedScenario(source, scenario.lab);
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   const slug = slugOf(scenario.name) || 'scenario';
   // Earlier reports may not hold: a name may stand for another image, an own check may read files, CPU time varies.
@@ -204,7 +205,7 @@ function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog
     varied: search.varied, unjudged: Object.fromEntries(search.unjudged),
     covered, caveats, late: search.lateLines(), failures: findings.map(({ failure, trial, ...rest }, index) => {
       const { file, recordedRun } = log.findings[index]!;
-      return { ...failure, ...rest, schedule: trial.meanwhile.map(bare), file: relative(process.cwd(), file),
+      return { ...failure, ...rest, schedule: trial.meanwhile.map(writtenStep), file: relative(process.cwd(), file),
         recordedRun };
     }) };
 }

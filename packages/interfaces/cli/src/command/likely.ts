@@ -2,11 +2,12 @@
 
 import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
+import { SearchedScenario, futuresBudget, likelihoods } from '@netreel/explore';
 import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome,
   untrustedChecks, withoutStepNumber } from '@netreel/lab';
-import { localPool, threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
+import { localPool, threadPool } from '@netreel/trials';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
@@ -42,7 +43,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const shown = redaction.mask(asked);
     // The user may have copied the name from a report.
     const check = outcome?.checks.find(({ name }) => name === asked || redaction.mask(name) === asked)?.name ?? asked;
-    const written = new WrittenScenario(source, lab);
+    const written = new SearchedScenario(source, lab);
     // What came long after it failed tells nothing of how that came about.
     const failedAt = outcome?.checks.find(({ name }) => name === check)?.at ?? Infinity;
     const until = Math.min(outcome?.virtualNs ?? 0, Math.ceil(failedAt * 1.25));

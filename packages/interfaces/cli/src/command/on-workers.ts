@@ -1,8 +1,8 @@
 // Runs and searches with --on. Loaded only then, because it brings in the queue's client.
 
-import { type WorkerPool, poolOf } from '@netreel/explore';
 import { type ScenarioRunner, remoteExecutor, remoteRunner } from '@netreel/queue';
 import type { LabSpec } from '@netreel/sim';
+import { type WorkerPool, poolOf } from '@netreel/trials';
 import type { CommandContext } from './context.js';
 import { tellOfLeavingSecrets } from './leaving.js';
 import { type OnOptions, interruption, submitOptions } from './submit.js';

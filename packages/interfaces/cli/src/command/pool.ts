@@ -1,8 +1,8 @@
 // Chooses where the trials of a search or a drill run.
 
-import { type SharedStarts, type WorkerPool, fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
 import type { LabSpec } from '@netreel/sim';
+import { type SharedStarts, type WorkerPool, fastPool, localPool } from '@netreel/trials';
 import type { CommandContext } from './context.js';
 import type { OnOptions } from './submit.js';
 

@@ -2,21 +2,13 @@
 
 import { join, relative } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
-import {
-  FindingWriter,
-  Search,
-  type WorkerPool,
-  WrittenScenario,
-  fastPool,
-  slugOf,
-  withRecordedRun,
-  type Finding as Shrunk,
-} from '@netreel/explore';
+import { type Finding as Shrunk, FindingWriter, Search, SearchedScenario, withRecordedRun } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/guests';
 import { fileWord, machineFor } from '@netreel/lab';
 import { shellWord } from '@netreel/text';
 import { ScenarioText, type ScenarioSource, ignoredExperiment, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
+import { type WorkerPool, fastPool, slugOf } from '@netreel/trials';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import { warn } from '../options.js';
 import { nearestPlaces } from '../recording.js';
@@ -29,7 +21,7 @@ import { ExploreFailed, type ExploreOptions, type ExploreOutcome, type Experimen
 /** What is searched, and how its findings are reported. */
 interface Subject {
   readonly source: ScenarioSource;
-  readonly written: WrittenScenario;
+  readonly written: SearchedScenario;
   readonly pool: WorkerPool;
   /** Absent for a function, whose secrets are not known. */
   readonly redaction?: ReportRedaction;
@@ -127,7 +119,7 @@ function fileSubject(file: string, { vars }: ExploreOptions): Subject {
   [...unusedEntries(scenario), ...ignoredExperiment(source)].forEach(warn);
   const { lab, name } = scenario;
   const redaction = new ReportRedaction(scenario);
-  const written = new WrittenScenario(source, lab);
+  const written = new SearchedScenario(source, lab);
   written.ensureChecks();
   machineFor(lab);
   const writer = new FindingWriter(

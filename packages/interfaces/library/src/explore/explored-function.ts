@@ -2,25 +2,25 @@
 // Each trial then calls it again, in a lab to which the trial's faults come.
 
 import { EXIT, UserError } from '@netreel/errors';
+import { type Finding as Shrunk, SearchedScenario, withLongerWait } from '@netreel/explore';
+import { shellWord } from '@netreel/text';
+import { ScenarioData, type ScenarioSource, scenarioOf, scheduleStepOf } from '@netreel/scenario';
+import { type ScheduleStep, type Trial, type WrittenStep, isCommand, timeText, writtenStep } from '@netreel/schedules';
+import { isClusterHost } from '@netreel/sim';
 import {
   type Failure,
-  type Finding as Shrunk,
   type Job,
   type Report,
   TrialRun,
   type Verdict,
   type WorkerPool,
-  WrittenScenario,
   faultSpanOf,
   longestWait,
   poolOf,
   undecidedOf,
   waitOf,
-} from '@netreel/explore';
-import { shellWord } from '@netreel/text';
-import { ScenarioData, type ScenarioSource, scenarioOf } from '@netreel/scenario';
-import { isClusterHost } from '@netreel/sim';
-import { type Scenario, type Trial, type WrittenStep, withoutKeys } from '@netreel/world';
+} from '@netreel/trials';
+import type { Scenario } from '@netreel/world';
 import type { StageMaker } from '../driver.js';
 import { openLab } from '../lab.js';
 import { type PlannedLab, planLab } from '../options.js';
@@ -48,7 +48,7 @@ interface Repeated {
 
 export class ExploredFunction {
   source!: ScenarioSource;
-  written!: WrittenScenario;
+  written!: SearchedScenario;
   readonly pool: WorkerPool = poolOf({
     concurrency: 1,
     batchSize: 1,
@@ -92,7 +92,7 @@ export class ExploredFunction {
     const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
     const value = { ...keys, steps, always: [], ...(options.explore && { explore: options.explore }) };
     explored.source = new ScenarioData(value);
-    explored.written = new WrittenScenario({ file: 'the function', value, included: new Map() }, planned.lab);
+    explored.written = new SearchedScenario({ file: 'the function', value, included: new Map() }, planned.lab);
     explored.written.ensureChecks();
     explored.waits = waitsOf(steps);
     return explored;
@@ -103,21 +103,20 @@ export class ExploredFunction {
     const { trial } = finding;
     const { run } = await this.recorded(trial);
     const repeated: Repeated = {
-      ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
+      ...(trial.bugs.length === this.written.undisturbed.bugs.length ? {} : { bugs: trial.bugs }),
       ...(trial.interleaving && { interleaving: trial.interleaving }),
       longerNs: this.longerWaitOf(trial.steps).ns,
-      meanwhile: trial.meanwhile.map((step) => withoutKeys(step, 'aim')),
+      meanwhile: trial.meanwhile.map(withUndo),
     };
     return findingOf(finding, `NETREEL_SCHEDULE=${shellWord(JSON.stringify(repeated))} ${this.test.command}`, run);
   }
 
   /** Runs the one schedule that a finding has named. */
   async repeat(text: string): Promise<Finding[]> {
-    const { bugs = this.written.trial.bugs, interleaving, longerNs, meanwhile } = readRepeated(text);
-    const trial = this.written.withLongerWait(
-      { ...this.written.trial, bugs, meanwhile, ...(interleaving && { interleaving }) },
-      longerNs,
-    );
+    const { undisturbed } = this.written;
+    const { bugs = undisturbed.bugs, interleaving, longerNs, meanwhile: steps } = readRepeated(text);
+    const meanwhile = steps.map(({ variation: _variation, ...step }) => scheduleStepOf(step, undisturbed.hosts));
+    const trial = withLongerWait({ ...undisturbed, bugs, meanwhile, ...(interleaving && { interleaving }) }, longerNs);
     const { verdict, run } = await this.recorded(trial);
     return verdict.failures.map((failure) =>
       findingOf(
@@ -129,7 +128,7 @@ export class ExploredFunction {
   }
 
   private recorded(trial: Trial): Promise<Call> {
-    const job = { scenario: this.written.with(trial, this.written.seed), files: {} };
+    const job = { scenario: this.written.contentOf(trial), files: {} };
     return this.call(scenarioOf(new ScenarioData(job.scenario)), job, true);
   }
 
@@ -205,6 +204,11 @@ export class ExploredFunction {
     const place = waits.findIndex((ns, each) => ns !== this.waits[each]);
     return { place, ns: place < 0 ? 0 : waits[place]! - this.waits[place]! };
   }
+}
+
+function withUndo(step: ScheduleStep): WrittenStep {
+  const undo = isCommand(step) && step.undo && [{ at: timeText(step.undo.at), [step.host]: step.undo.line }];
+  return { ...writtenStep(step), ...(undo && { undo }) };
 }
 
 const waitsOf = (steps: readonly WrittenStep[]): number[] => steps.filter((step) => 'wait' in step).map(waitOf);

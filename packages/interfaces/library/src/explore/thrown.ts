@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { type Failure, withoutNumbers } from '@netreel/explore';
+import { type Failure, withoutNumbers } from '@netreel/trials';
 
 const FRAME = /^\s+at (?:.* \()?(?:async )?(.+?):(\d+):\d+\)?$/gm;
 

@@ -1,8 +1,9 @@
 // The operator of a function's lab in a search. It notes the function's lines and waits as the steps of a scenario, so
 // the search can tell its set-up, its judges and the room for faults.
 
+import type { WrittenStep } from '@netreel/schedules';
 import { type SimTime, writeDuration } from '@netreel/sim';
-import type { Step, StepResult, WrittenStep } from '@netreel/world';
+import type { Step, StepResult } from '@netreel/world';
 import { LabOperator } from '../lab-operator.js';
 import type { PlannedLab } from '../options.js';
 

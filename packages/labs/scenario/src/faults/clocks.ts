@@ -11,6 +11,9 @@ const STROBE_PERIOD_NS = 100 * MILLISECOND;
 export const CLOCK_FAULTS = {
   clock: row({
     scope: 'host',
+    family: 'clock',
+    // A rounder one might lie outside the user's bounds.
+    simpler: { clock: [] },
     description: 'Set the clock rate of the hosts in from; below 100% is slow',
     example: '90%',
     value: percentage.refine((ppm) => ppm >= 10_000, 'the clock rate must be 1% or more; use pause to stop a host'),
@@ -18,6 +21,8 @@ export const CLOCK_FAULTS = {
   }),
   date: row({
     scope: 'host',
+    family: 'clock',
+    simpler: { date: [] },
     value: signedDuration,
     example: '-1m',
     description: 'Set the wall clock of the hosts in from forward or back until the fault ends; no timer moves',
@@ -25,6 +30,8 @@ export const CLOCK_FAULTS = {
   }),
   strobe: row({
     scope: 'host',
+    family: 'clock',
+    simpler: { strobe: [] },
     value: signedDuration.refine((ns) => ns !== 0, 'the clock must jump by more than zero'),
     example: '10s',
     description:

@@ -27,6 +27,7 @@ const whileDown = (name: string, rank: number, description: string): ProgramPatt
 export const FILE_FAULTS = {
   bitflip: row({
     scope: 'host',
+    family: 'disk',
     description: 'Flip random bits in one file of each of these containers or services',
     value: names,
     example: 'db',
@@ -39,6 +40,7 @@ export const FILE_FAULTS = {
   }),
   truncate: row({
     scope: 'host',
+    family: 'disk',
     description: 'Cut off the end of one file of each of these containers or services',
     value: names,
     example: 'db',

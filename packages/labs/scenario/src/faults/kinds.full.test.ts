@@ -1,5 +1,5 @@
 import { isAboutTraffic } from '@netreel/host';
-import { drawSchedule } from '@netreel/world';
+import { drawSchedule, writtenSchedule } from '@netreel/schedules';
 import { parse } from 'yaml';
 import { readBudget } from '../explore-budget.js';
 import { FAULT_PATTERNS, FAULT_TABLE } from './kinds.js';
@@ -67,7 +67,7 @@ describe('the faults that a search draws', () => {
   function drawn(hosts: number, keys = ''): { readonly [key: string]: string[] }[] {
     const text = `hosts: ${hosts}\nexplore: { faults: 10, operations: [], ${keys} }\n`;
     const budget = readBudget(new ScenarioText('drawn.yaml', text), [0, 30e9]);
-    return Array.from({ length: 20 }, (_, seed) => drawSchedule(budget, seed))
+    return Array.from({ length: 20 }, (_, seed) => writtenSchedule(drawSchedule(budget, seed)))
       .flat()
       .map(({ fault }) => fault as Record<string, string[]>);
   }

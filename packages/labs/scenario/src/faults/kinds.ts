@@ -1,8 +1,8 @@
 // The table of fault kinds. The scenario key, the option of `netreel fault add`, the editor schema, the reference page,
 // the rules that nodes receive and the faults that `explore` draws all follow from a kind's row.
 
+import { type FaultKind, PROGRAM_PATTERNS, type ProgramPattern } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
-import { PROGRAM_PATTERNS, type ProgramPattern } from '@netreel/world';
 import { z } from 'zod';
 import { CLOCK_FAULTS } from './clocks.js';
 import { FILE_FAULTS } from './files.js';
@@ -32,6 +32,7 @@ const DNS_FAILURES = {
 export const FAULT_TABLE = {
   'partition': row({
     scope: 'underlay',
+    family: 'network',
     description: 'Drop all messages between these groups of nodes',
     value: z.array(names).min(2, 'a partition has two groups or more'),
     example: '[[host1], [host2, host3]]',
@@ -70,6 +71,8 @@ export const FAULT_TABLE = {
   ...TRAFFIC_FAULTS,
   'isolate': row({
     scope: 'veth',
+    family: 'network',
+    silences: true,
     value: names,
     names: 'containers',
     example: 'web',
@@ -90,6 +93,7 @@ export const FAULT_TABLE = {
   }),
   'dns': row({
     scope: 'dns',
+    family: 'dns',
     description:
       'Break the embedded DNS: servfail, nxdomain, silent, slow, stale (answers as when the '
       + 'fault began) or partial (omits one address)',
@@ -114,7 +118,14 @@ export const FAULT_TABLE = {
     'power-loss',
     ['restore', 'unsynced', 'after-file-calls'],
     'Power off these hosts; they boot from disk when the fault ends',
-    { name: 'power-loss', rank: 13, weightForPrograms: 3, description: 'A host loses power' },
+    {
+      name: 'power-loss',
+      rank: 13,
+      weightForPrograms: 3,
+      description: 'A host loses power',
+      aims: { usual: 2, file: 1, sync: 1, unsynced: 1 },
+      atFileCall: ({ name, host }) => ({ 'power-loss': [host], 'container': name }),
+    },
     [
       leaderPattern(
         { name: 'power-loss-leader', rank: 5, description: "The host of a group's leader loses power" },
@@ -160,6 +171,7 @@ export const FAULT_TABLE = {
   ...SITE_FAULTS,
   'link-down': row({
     scope: 'host',
+    family: 'network',
     description: "Take down links of the hosts in from: eth0, docker0, or a container's by its name",
     value: names,
     example: 'eth0',
@@ -168,6 +180,7 @@ export const FAULT_TABLE = {
   }),
   'neighbours': row({
     scope: 'host',
+    family: 'network',
     description: 'Limit the size of the neighbour table (gc_thresh3)',
     value: count,
     example: '128',
@@ -176,6 +189,7 @@ export const FAULT_TABLE = {
       {
         name: 'neighbour-limit',
         rank: 16,
+        isHostWide: true,
         description: "A host's neighbour table holds only 1 to 32 rows",
         draw: ({ stream, victim }) => ({ neighbours: 1 << stream.below(6), from: [victim] }),
       },
@@ -183,6 +197,7 @@ export const FAULT_TABLE = {
   }),
   'exhaust': row({
     scope: 'host',
+    family: 'network',
     description: 'Leave no free ports, or no free addresses on network (default: bridge)',
     value: oneOf(['ports', 'addresses']),
     example: 'ports',
@@ -201,6 +216,18 @@ export type EffectName = keyof typeof FAULT_TABLE;
 export const EFFECTS = Object.keys(FAULT_TABLE) as EffectName[];
 
 const ROWS: readonly FaultKindRow[] = Object.values(FAULT_TABLE);
+
+/** What a search knows of each kind. It is plain data, since the steps of findings carry it. */
+export const FAULT_TRAITS: readonly FaultKind[] = Object.entries<FaultKindRow>(FAULT_TABLE).map(
+  ([name, { family, names, parameters = [], silences, simpler = {} }]) => ({
+    name,
+    family,
+    parameters,
+    simpler,
+    ...(names && { names }),
+    ...(silences && { silences }),
+  }),
+);
 
 /** The shared parameters, and those of single rows. */
 export const PARAMETERS: Readonly<Record<string, z.ZodType>> = {

@@ -1,6 +1,7 @@
 // `GROUP:leader` in place of a container or a host: whichever member of a workload's group leads when the fault begins.
 
-import { type TargetGroup, type WrittenFault, groupOfLeader, leaderName } from '@netreel/world';
+import type { TargetGroup, WrittenFault } from '@netreel/schedules';
+import { groupOfLeader, leaderName } from '@netreel/world';
 import type { FaultError, KnownNodes, ProgramPatternRow } from './row.js';
 import { choices } from '../similar.js';
 

@@ -27,6 +27,9 @@ export const onHosts = (
 ) =>
   row({
     scope: 'host',
+    family: kind === 'pause' ? 'network' : 'crash',
+    // A disk that keeps all has no part in the failure.
+    simpler: { unsynced: ['kept', 'lost', 'torn', 'random'] },
     description,
     value: names,
     example: 'host1',
@@ -37,7 +40,7 @@ export const onHosts = (
       kind === 'power-loss'
         ? powerLoss(from, options)
         : [{ effect: kind === 'pause' ? { kind } : { kind, ...restoring(options.restore) }, from }],
-    drawn: [{ ...pattern, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
+    drawn: [{ ...pattern, isHostWide: true, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
   });
 
 export const onContainers = (
@@ -48,6 +51,7 @@ export const onContainers = (
 ) =>
   row({
     scope: 'host',
+    ...(action === 'pause' ? { family: 'network', silences: true } : { family: 'crash' }),
     description,
     value: names,
     example: 'web',

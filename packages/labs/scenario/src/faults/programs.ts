@@ -14,6 +14,7 @@ const SLOW_START_NS = 2 * SECOND;
 const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, example: string, description: string) =>
   row({
     scope: 'host',
+    family: action === 'cut' ? 'network' : 'reads',
     description,
     value,
     example,
@@ -34,6 +35,7 @@ const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, e
 export const PROGRAM_FAULTS = {
   'reset': row({
     scope: 'host',
+    family: 'network',
     description: 'Reset the open TCP connections of these containers or services; port narrows it',
     value: names,
     names: 'containers',
@@ -64,6 +66,7 @@ export const PROGRAM_FAULTS = {
   ),
   'slow': row({
     scope: 'host',
+    family: 'network',
     description: 'Let the programs of these containers or services wait before each millisecond of work',
     value: names,
     names: 'containers',
@@ -75,6 +78,7 @@ export const PROGRAM_FAULTS = {
   }),
   'stall': row({
     scope: 'host',
+    family: 'threads',
     description: 'Take the processor from single threads of these real containers now and then, while the others run',
     value: names,
     names: 'containers',
@@ -87,6 +91,7 @@ export const PROGRAM_FAULTS = {
   }),
   'slow-start': row({
     scope: 'host',
+    family: 'network',
     description: 'Let the programs of these containers or services need longer at each start',
     value: names,
     names: 'containers',
@@ -98,6 +103,7 @@ export const PROGRAM_FAULTS = {
   }),
   'start-order': row({
     scope: 'host',
+    family: 'network',
     value: names,
     names: 'containers',
     example: '[web, db]',
@@ -107,6 +113,7 @@ export const PROGRAM_FAULTS = {
   }),
   'disk': row({
     scope: 'host',
+    family: 'disk',
     value: oneOf(['full', 'full-cow', 'error', 'slow']),
     example: 'full',
     parameters: ['by'],

@@ -9,6 +9,7 @@ const HOSTS_MIN = 4;
 
 export const RING_FAULT = row({
   scope: 'underlay',
+  family: 'network',
   description:
     'Let each of these hosts reach only its nearest neighbours in the list: all see a majority, no two the same',
   value: names,

@@ -2,7 +2,8 @@
 
 import type { FaultEffect, FaultRule } from '@netreel/host';
 import type { Cidr } from '@netreel/wire';
-import type { FaultPattern, Group, KnownSite, ProgramPattern } from '@netreel/world';
+import type { FaultPattern, FaultTraits, KnownSite, ProgramPattern } from '@netreel/schedules';
+import type { Group } from '@netreel/world';
 import type { z } from 'zod';
 import type { FaultOptions, FaultParameter, FaultSelector } from './keys.js';
 
@@ -64,7 +65,7 @@ type Shapes = Readonly<Record<string, z.ZodType>>;
 type OptionsWith<Own extends Shapes> = FaultOptions & { readonly [Key in keyof Own]?: z.output<Own[Key]> };
 
 /** One kind. */
-export interface FaultKindRow<Value extends z.ZodType = z.ZodType, Own extends Shapes = Shapes> {
+export interface FaultKindRow<Value extends z.ZodType = z.ZodType, Own extends Shapes = Shapes> extends FaultTraits {
   readonly scope: FaultScope;
   readonly description: string;
   readonly value: Value;

@@ -1,8 +1,8 @@
 // Faults of sites. Their rows join the table of faults/kinds.ts.
 
+import type { FaultPattern, KnownSite } from '@netreel/schedules';
 import { type LabSpec, isClusterHost, isGuardedSite, siteAt } from '@netreel/sim';
 import { formatIpv4, inSubnet } from '@netreel/wire';
-import type { FaultPattern, KnownSite } from '@netreel/world';
 import { z } from 'zod';
 import { bareAddress } from '../address-shape.js';
 import { type KnownNodes, type KnownUnderlay, row } from './row.js';
@@ -50,6 +50,7 @@ function missingNat(sites: readonly string[], { underlay, place }: KnownNodes): 
 export const SITE_FAULTS = {
   'nat-flush': row({
     scope: 'host',
+    family: 'network',
     description: 'Make the NATs of these sites forget their flows, as a restart of the router does',
     value: names,
     example: 'home',
@@ -60,6 +61,7 @@ export const SITE_FAULTS = {
   }),
   'nat-address': row({
     scope: 'host',
+    family: 'network',
     description: 'Give the NAT of a site another public address until the fault ends; it forgets its flows',
     value: z
       .record(z.string(), bareAddress, 'expected a site and its new address, such as { home: 198.51.100.99 }')

@@ -15,6 +15,7 @@ const SHARES = ['5%', '10%', '20%', '40%', '80%'];
 const discarding = (effect: FaultEffect, description: string, drawn: readonly PatternRow[] = []) =>
   row({
     scope: 'traffic',
+    family: 'network',
     description,
     drawn,
     value: count.or(oneOf(['all'])),
@@ -44,6 +45,7 @@ export const TRAFFIC_FAULTS = {
   reject: discarding({ kind: 'reset' }, 'Like drop, and answer TCP with a reset'),
   loss: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Drop this percentage of messages',
     value: share,
     example: '10%',
@@ -66,6 +68,7 @@ export const TRAFFIC_FAULTS = {
   }),
   bursts: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Drop messages in bursts (Gilbert-Elliott model)',
     value: z.strictObject({
       begin: share.describe('Probability that a message starts a burst'),
@@ -80,6 +83,7 @@ export const TRAFFIC_FAULTS = {
   }),
   delay: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Add latency',
     value: faultDuration,
     example: '20ms',
@@ -113,6 +117,7 @@ export const TRAFFIC_FAULTS = {
   }),
   duplicate: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Deliver this percentage of messages twice',
     value: share,
     example: '5%',
@@ -129,6 +134,7 @@ export const TRAFFIC_FAULTS = {
   }),
   reorder: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Hold back this percentage of messages, so that later ones overtake them',
     value: share,
     example: '5%',
@@ -153,6 +159,7 @@ export const TRAFFIC_FAULTS = {
   }),
   corrupt: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Change bytes in this percentage of frames',
     value: share,
     example: '1%',
@@ -161,6 +168,7 @@ export const TRAFFIC_FAULTS = {
   }),
   bandwidth: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Limit the bandwidth between each pair of nodes',
     value: bandwidth,
     example: '10Mbit',
@@ -169,6 +177,7 @@ export const TRAFFIC_FAULTS = {
   }),
   mtu: row({
     scope: 'traffic',
+    family: 'network',
     description: 'Drop IP packets larger than this',
     value: whole(68, 65_535),
     example: '1400',

@@ -11,6 +11,7 @@ const DEFAULTS = { clients: 5, operations: 1000, everyNs: 10 * MILLISECOND } as 
 export const WORKLOAD_FAULTS = {
   surge: row({
     scope: 'host',
+    family: 'load',
     description: 'Add clients to this checked workload, whose operations follow each other closely',
     value: word,
     example: 'orders',
@@ -37,6 +38,7 @@ export const WORKLOAD_FAULTS = {
   }),
   subscribe: row({
     scope: 'host',
+    family: 'load',
     description: 'Add readers to this workload with subscriptions, or change how often it deletes and trims',
     value: word,
     example: 'feed',
@@ -62,6 +64,7 @@ export const WORKLOAD_FAULTS = {
   }),
   maintain: row({
     scope: 'host',
+    family: 'load',
     description: 'Run the maintenance of this checked workload more often',
     value: word,
     example: 'orders',

@@ -10,6 +10,7 @@ const SLOW_ANSWER_NS = 2 * SECOND;
 
 export const OUTSIDE_FAULT = row({
   scope: 'host',
+  family: 'network',
   example: 'hang',
   parameters: ['by'],
   selectors: ['about', 'chance', 'times'],

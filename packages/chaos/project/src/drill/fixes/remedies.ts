@@ -13,8 +13,8 @@ import {
   ruleOf,
 } from '@netreel/drill';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
-import { movedTo, writeScenario } from '@netreel/explore';
 import { projectKeyOf } from '@netreel/scenario';
+import { movedTo, writeScenario } from '@netreel/trials';
 import type { ProjectContext } from '../../context.js';
 import type { DrillResult } from '../drill.js';
 import { type PreparedDrill, prepareDrill } from '../request.js';

@@ -3,7 +3,7 @@
 import { dirname, join, relative } from 'node:path';
 import { type DrillTable, type Finding, type RemedyTrial, keepsData } from '@netreel/drill';
 import { writeUserFile } from '@netreel/errors';
-import { movedTo, writeScenario } from '@netreel/explore';
+import { movedTo, writeScenario } from '@netreel/trials';
 import { composeCallOf } from '../../compose-line.js';
 import type { DrillResult } from '../drill.js';
 import type { PreparedDrill } from '../request.js';

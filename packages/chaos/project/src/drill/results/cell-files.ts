@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { cellRecordOf } from '@netreel/drill';
 import { writeUserFile } from '@netreel/errors';
-import { WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/explore';
+import { WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/trials';
 import type { VariantRun } from '../cells/variant.js';
 import type { DrillResult } from '../drill.js';
 

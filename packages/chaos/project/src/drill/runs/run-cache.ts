@@ -3,10 +3,10 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Written } from '@netreel/drill';
-import { type Job, ResultCache, TIMED_OUT, type Verdict } from '@netreel/explore';
 import { imageIdOf } from '@netreel/images';
 import { type Paths, buildKey, machineFor } from '@netreel/lab';
 import { uncachedCheckOf } from '@netreel/scenario';
+import { type Job, ResultCache, TIMED_OUT, type Verdict } from '@netreel/trials';
 import type { ProjectContext } from '../../context.js';
 import type { PreparedDrill } from '../request.js';
 

@@ -3,7 +3,7 @@
 
 import type { WorkShare } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { Deadline, type Job, type WorkerPool } from '@netreel/explore';
+import { Deadline, type Job, type WorkerPool } from '@netreel/trials';
 import { RunCache, type TimedVerdict } from './run-cache.js';
 
 export class Interrupted extends Error {}

@@ -27,8 +27,8 @@ import {
   withConditions,
 } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { type Failure, type Job, isTimedOut } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
+import { type Failure, type Job, isTimedOut } from '@netreel/trials';
 import { canReadBack, isWriting, uniqueTextOf } from '../../writes.js';
 import type { TimedVerdict } from './run-cache.js';
 import type { RunQueue, Ticket } from './run-queue.js';

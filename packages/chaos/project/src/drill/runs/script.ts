@@ -3,10 +3,10 @@
 
 import { type Leg, STEADY_NS, type Timing, WAIT_TITLE, type Written, timingOf, withCheckpoints } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, hasUpgradeFrom, scenarioOf, withFinalReads } from '@netreel/scenario';
+import type { WrittenStep } from '@netreel/schedules';
 import { MINUTE, SECOND, type SimTime, writeDuration } from '@netreel/sim';
-import type { WrittenStep } from '@netreel/world';
+import { WrittenScenario, waitOf } from '@netreel/trials';
 import { asksForPages, canReadBack, isOff, isWriting } from '../../writes.js';
 import { inRounds } from './rounds.js';
 

@@ -20,7 +20,7 @@ import {
   withSoakBlame,
   withoutHarm,
 } from '@netreel/drill';
-import { TIMED_OUT, isTimedOut } from '@netreel/explore';
+import { TIMED_OUT, isTimedOut } from '@netreel/trials';
 import type { VariantRun } from '../../cells/variant.js';
 import type { DrillOptions } from '../../request.js';
 import { Interrupted, type RunQueue } from '../../runs/run-queue.js';

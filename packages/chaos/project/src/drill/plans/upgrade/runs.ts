@@ -3,8 +3,8 @@
 
 import { type Control, type RunFacts, type Timing, endsInServerError } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { WrittenScenario } from '@netreel/explore';
 import { withUpgradeFrom } from '@netreel/scenario';
+import { WrittenScenario } from '@netreel/trials';
 import type { PreparedDrill } from '../../request.js';
 import type { RunQueue } from '../../runs/run-queue.js';
 import { DrillRuns, type RunsOptions } from '../../runs/runs.js';

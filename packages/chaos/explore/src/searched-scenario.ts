@@ -1,0 +1,112 @@
+// The scenario of a search: its file with the checks and the waits that the search adds, and its trials as YAML.
+
+import { type ScenarioText, exploreShape, failsUndecided, scheduleStepOf } from '@netreel/scenario';
+import { type ScheduleStep, type Trial, writtenSchedule } from '@netreel/schedules';
+import { type Json, type LabSpec, SECOND, writeDuration } from '@netreel/sim';
+import { CRASH_CHECK, WrittenScenario, waitOf } from '@netreel/trials';
+import { STORM_CHECK } from '@netreel/views';
+
+type Content = ReturnType<WrittenScenario['with']>;
+
+/** The time for four rounds of gossip's bulk sync. */
+const CONVERGENCE_SECONDS = 120;
+const DEFAULT_CHECKS: readonly Json[] = [
+  ...['tables-agree', 'derived-state', 'plugins-agree'].map((name) => ({
+    [name]: { within: `${CONVERGENCE_SECONDS}s` },
+  })),
+  { 'containers-start': { within: '25s' } },
+  'unique-addresses',
+  'unique-names',
+  'no-leaks',
+  'deletes-stick',
+  'stable-membership',
+];
+
+export class SearchedScenario extends WrittenScenario {
+  /** The least time that a trial goes on after its last fault. */
+  settlingNs = SECOND;
+  /** The file's own `meanwhile`. */
+  private readonly ownSchedule: readonly ScheduleStep[];
+
+  constructor(source: Pick<ScenarioText, 'file' | 'value' | 'included'>, lab: LabSpec) {
+    super(source, lab);
+    const { meanwhile, hosts } = this.trial;
+    this.ownSchedule = meanwhile.map((step) => scheduleStepOf(step, hosts));
+  }
+
+  /** The trial to which nothing was added. */
+  get undisturbed(): Trial {
+    return { ...this.trial, meanwhile: this.ownSchedule };
+  }
+
+  /** The contents of the file that runs this trial. */
+  contentOf(trial: Trial, seed = this.seed): Content {
+    return this.with({ ...trial, meanwhile: writtenSchedule(trial.meanwhile) }, seed);
+  }
+
+  /** Whether a check applies to the whole run or to its end. */
+  get hasFinalChecks(): boolean {
+    return (
+      ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined)
+      || this.trial.steps.some((step) => 'workload' in step)
+    );
+  }
+
+  get failsUndecided(): boolean {
+    return failsUndecided(this.file);
+  }
+
+  get isMeasured(): boolean {
+    return this.file['computing'] === 'measured';
+  }
+
+  get statesInterleaving(): boolean {
+    return this.file['interleaving'] !== undefined;
+  }
+
+  /**
+   * Adds the checks for crashes and storms, and all built-in checks if the scenario has none and ends with a wait.
+   * Returns the latter.
+   */
+  ensureChecks(): boolean {
+    const isDefaulted = this.ensureLabChecks();
+    const { always = [], explore } = this.file as { always?: readonly Json[]; explore?: Content };
+    const { crashes, storms } = exploreShape.parse(explore ?? {});
+    const added = [...(crashes ? [CRASH_CHECK] : []), ...(storms ? [STORM_CHECK] : [])].filter(
+      (name) => !always.some((check) => check === name || Object.hasOwn(Object(check) as Content, name)),
+    );
+    if (added.length > 0) this.file = { ...this.file, always: [...always, ...added] };
+    return isDefaulted;
+  }
+
+  private ensureLabChecks(): boolean {
+    const { steps, meanwhile } = this.trial;
+    if (
+      this.file['always'] !== undefined
+      || this.hasFinalChecks
+      || steps.at(-1)?.['wait'] === undefined
+      || meanwhile.length > 0
+    )
+      return false;
+    this.file = { ...this.file, always: DEFAULT_CHECKS };
+    this.settlingNs = CONVERGENCE_SECONDS * SECOND;
+    return true;
+  }
+
+  /** Adds `ns` to the longest wait of all later trials. */
+  lengthenWait(ns: number): void {
+    this.file = { ...this.file, steps: withLongerWait(this.undisturbed, ns).steps };
+  }
+}
+
+/** The trial with `ns` more in its longest wait. */
+export function withLongerWait(trial: Trial, ns: number): Trial {
+  const lengths = trial.steps.map(waitOf);
+  const place = lengths.indexOf(lengths.reduce((most, each) => Math.max(most, each), 0));
+  return {
+    ...trial,
+    steps: trial.steps.map((step, each) =>
+      each === place ? { ...step, wait: writeDuration(lengths[place]! + ns) } : step,
+    ),
+  };
+}

@@ -1,0 +1,42 @@
+// The request for a trial and its report, as JSON that passes between threads, processes and machines.
+
+import type { SequenceOrder, WatchOrder } from '@netreel/drill';
+import type { CutOffRows } from '@netreel/guests';
+import type { SimTime } from '@netreel/sim';
+import type { Phase } from './phases.js';
+import type { ProbeOrders } from './probes/all.js';
+import type { StackOrder } from './probes/stacks.js';
+import type { FailureSignature } from './signature.js';
+import type { Verdict } from './verdict.js';
+
+/** From `at` on, random numbers come from `seed`. */
+export interface Branch {
+  readonly at: SimTime;
+  readonly seed: number;
+}
+
+export interface Job extends ProbeOrders {
+  /** The parsed contents of a scenario file. */
+  readonly scenario: unknown;
+  /** The texts of the files that the scenario names, such as custom checks. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Changes the seed from a moment on. */
+  readonly branch?: Branch;
+  /** The trial ends as soon as this failure occurs. */
+  readonly until?: FailureSignature;
+  /** The trial's schedules. It ends after the first one from which the lab does not recover. */
+  readonly phases?: readonly Phase[];
+  /** The recorded kills that the trial repeats. */
+  readonly cutOffs?: CutOffRows;
+  /** The trial is a run of a drill, and the verdict has an observation. */
+  readonly drill?: WatchOrder | SequenceOrder;
+  /** The number of written steps before the first workload. Other jobs share these, and differ in later ones. */
+  readonly setupSteps?: number;
+  /** The verdict has these stacks of real programs, and the times of all stalls. */
+  readonly stacks?: StackOrder;
+  /** Wall time that each of its schedules may take. */
+  readonly limitMs?: number;
+}
+
+/** The verdict, or the reason why the scenario is invalid. Shrinking can produce an invalid fault. */
+export type Report = Verdict | { readonly refused: string };

@@ -1,0 +1,46 @@
+// The table of probes. A job orders one under its name, and the verdict has what it saw under the same name.
+
+import type { AnyRecord, HistoryRecord, SimTime } from '@netreel/sim';
+import { featureProbe } from './features.js';
+import { inventoryProbe } from './inventory.js';
+import { momentProbe } from './moments.js';
+import type { Probe, ProbedLab } from './probe.js';
+import { surveyProbe } from './survey.js';
+
+const PROBES = { features: featureProbe, inventory: inventoryProbe, moments: momentProbe, survey: surveyProbe };
+
+type Probes = typeof PROBES;
+
+export type ProbeOrders = { readonly [Name in keyof Probes]?: Parameters<Probes[Name]>[1] };
+export type Seen = { readonly [Name in keyof Probes]?: ReturnType<ReturnType<Probes[Name]>['end']> };
+
+/** The probes that were ordered, as one. */
+export class TrialProbes implements Probe<Seen> {
+  private readonly names: readonly (keyof Probes)[];
+  private readonly probes: readonly Probe<unknown>[];
+
+  constructor(lab: ProbedLab, orders: ProbeOrders) {
+    this.names = (Object.keys(PROBES) as (keyof Probes)[]).filter((name) => orders[name] !== undefined);
+    this.probes = this.names.map((name) => PROBES[name](lab, orders[name] as never));
+  }
+
+  watches(event: AnyRecord): boolean {
+    return this.probes.some((probe) => probe.watches?.(event));
+  }
+
+  see(node: number, record: HistoryRecord): void {
+    if (record.kind === 'event') for (const probe of this.probes) probe.see?.(node, record);
+  }
+
+  before(now: SimTime, next: SimTime, begun: number): void {
+    for (const probe of this.probes) probe.before?.(now, next, begun);
+  }
+
+  windowEnded(until: SimTime): void {
+    for (const probe of this.probes) probe.windowEnded?.(until);
+  }
+
+  end(): Seen {
+    return Object.fromEntries(this.probes.map((probe, place) => [this.names[place], probe.end()])) as Seen;
+  }
+}

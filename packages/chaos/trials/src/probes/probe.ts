@@ -1,0 +1,29 @@
+// A probe observes a trial beside its checks. It never changes the run.
+
+import type { NodeMaker } from '@netreel/host';
+import type { AnyRecord, HistoryRecord, SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import type { Scenario, StepResult, World } from '@netreel/world';
+
+export interface ProbedLab {
+  readonly scenario: Scenario;
+  readonly world: World;
+  readonly fold: LabFold;
+  readonly maker: NodeMaker;
+  /** Of the steps that have ended so far. */
+  readonly results: readonly StepResult[];
+  /** The time of the first `meanwhile` step. A trial that starts from a snapshot has seen nothing before it. */
+  readonly firstStepAt: SimTime | undefined;
+  readonly lookaheadNs: number;
+}
+
+export interface Probe<Seen> {
+  /** Whether an event must be recorded for it. It may also see others. */
+  watches?(event: AnyRecord): boolean;
+  see?(node: number, event: HistoryRecord): void;
+  /** Called before each window. All before `now` has been executed; the trial is in its schedule number `begun`. */
+  before?(now: SimTime, next: SimTime, begun: number): void;
+  windowEnded?(until: SimTime): void;
+  /** Returns JSON. */
+  end(): Seen;
+}

@@ -1,0 +1,62 @@
+// What a run without faults shows about the span in which faults are to come: when the servers are up, and what runs.
+
+import { EMBEDDED_DNS, HostNode, type LiveNode } from '@netreel/host';
+import { MILLISECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { type Inventory, inventoryOf } from './inventory.js';
+import type { Probe, ProbedLab } from './probe.js';
+
+export interface SurveyResult {
+  /** The last time in the first half of the span at which a container began to listen, or became healthy. */
+  readonly readyAt: SimTime;
+  /** At the end of the span. */
+  readonly inventory: Inventory;
+}
+
+const SAMPLE_EVERY_NS = 100 * MILLISECOND;
+
+export const surveyProbe = ({ fold, maker }: ProbedLab, span: readonly [SimTime, SimTime]): Probe<SurveyResult> =>
+  new Survey(span, fold, maker.nodes);
+
+class Survey {
+  private readonly ready = new Set<string>();
+  private readyAt: SimTime;
+  private sampledAt: SimTime = 0;
+  private inventory: Inventory | undefined;
+
+  constructor(
+    private readonly span: readonly [SimTime, SimTime],
+    private readonly fold: LabFold,
+    private readonly nodes: ReadonlyMap<number, LiveNode>,
+  ) {
+    [this.readyAt] = span;
+  }
+
+  /** Called before each window. All before `now` has been executed, and nothing happens until `next`. */
+  before(now: SimTime, next: SimTime): void {
+    const [from, to] = this.span;
+    if (next >= to) this.inventory ??= inventoryOf(this.fold);
+    if (now > (from + to) / 2 || next - this.sampledAt < SAMPLE_EVERY_NS) return;
+    this.sampledAt = next;
+    const { size } = this.ready;
+    for (const node of this.nodes.values()) if (node instanceof HostNode) this.sample(node);
+    if (this.ready.size > size) this.readyAt = Math.max(this.readyAt, now);
+  }
+
+  end(): SurveyResult {
+    return { readyAt: this.readyAt, inventory: this.inventory ?? inventoryOf(this.fold) };
+  }
+
+  private sample({ kernel, tables }: HostNode): void {
+    for (const { id, netns, health } of tables.engine.containers.values()) {
+      if (netns === '' || this.ready.has(id) || health?.status === 'starting') continue;
+      // A database that is being initialised may listen on the loopback.
+      const listens = [...(kernel.stack(netns)?.listeners() ?? [])].some(
+        (socket) => 'accept' in socket && socket.localAddress !== EMBEDDED_DNS && socket.localAddress !== LOOPBACK,
+      );
+      if (listens || health?.status === 'healthy') this.ready.add(id);
+    }
+  }
+}
+
+const LOOPBACK = 0x7f00_0001;

@@ -1,0 +1,58 @@
+// The user's application as a search sees it: what may be hit, and by when all must be well again.
+
+import type { SimTime } from '@netreel/sim';
+import type { Group, LoadBounds } from '@netreel/world';
+
+/** A container that faults may hit. */
+export interface Target {
+  /** Its name in a fault: the container's, or `SERVICE.SLOT` for a task. */
+  readonly name: string;
+  readonly host: string;
+}
+
+/** The group of a workload, all of whose members are targets. */
+export interface TargetGroup extends Group {
+  /** Whether the hosts of all members have only targets. */
+  readonly hasOwnHosts: boolean;
+}
+
+/** How far the application claims to tolerate wrong clocks; 0 where it does not. */
+export interface ClockBounds {
+  readonly stepNs: number;
+  readonly driftPpm: number;
+}
+
+export interface VariedWorkload extends LoadBounds {
+  readonly name: string;
+}
+
+/** The containers or the workloads of each variation, by its key under `explore`. */
+export interface Variations {
+  readonly 'stalls': readonly string[];
+  readonly 'slow-syncs': readonly string[];
+  readonly 'surges': readonly VariedWorkload[];
+  readonly 'maintenance': readonly VariedWorkload[];
+  readonly 'subscribers': readonly VariedWorkload[];
+}
+
+/** Present in the budget of a scenario that judges an application, and not only Docker's tables. */
+export interface Application {
+  readonly targets: readonly Target[];
+  /** The outside services that faults may hit, on the router. */
+  readonly outside?: readonly Target[];
+  readonly groups?: readonly TargetGroup[];
+  /** The hosts that have targets and nothing else. Only these lose power, pause or restart their engine. */
+  readonly ownHosts: readonly string[];
+  /** Every fault has ended by then, and the operations are undone. */
+  readonly healedAt: SimTime;
+  /** Whether it has programs of the user's. Their disks forget at a power loss, and faults are aimed at them. */
+  readonly hasPrograms: boolean;
+  readonly hasRealPrograms?: boolean;
+  readonly clocks: ClockBounds;
+  /** Absent if only imitations run, or nothing is left to vary. */
+  readonly variations?: Variations;
+  /** Whether power losses are aimed at unsynced writes. */
+  readonly aimsCrashes?: boolean;
+  /** When the clients' work ends, if only their final reads judge the recovery, and so a fault may last until then. */
+  readonly workEndsAt?: SimTime;
+}

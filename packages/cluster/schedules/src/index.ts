@@ -1,0 +1,31 @@
+export { aimedAgain, aimedPlan } from './aim.js';
+export type { Application, Target, TargetGroup, Variations } from './application.js';
+export { causesOf, roleOf } from './causes.js';
+export { GRAIN_NS, pick } from './choice.js';
+export { type Cluster, type Subject, clusterAfter, clusterOf, commandOf } from './cluster.js';
+export { drawSchedule, scheduleOf } from './draw.js';
+export { DRIVERS } from './host-operations.js';
+export { type Moment, rankOf, sortOf, testsSyncs } from './moment.js';
+export type { KnownSite } from './operation.js';
+export { OPERATION_KINDS, REVERSIBLE_OPERATIONS } from './operations.js';
+export { type FaultPattern, type Pattern, type ProgramPattern, kindsFor } from './patterns.js';
+export { type Budget, type Plan, drawPlan, hasFaults, mutatePlan, planOf } from './plan.js';
+export { PROGRAM_PATTERNS } from './program-patterns.js';
+export { repairs } from './repair.js';
+export { type Shrinking, shrunk, withFewerBugs } from './shrink.js';
+export {
+  aimOf,
+  endOf,
+  faultStep,
+  hasKind,
+  inOrderOfTime,
+  isCommand,
+  isFault,
+  isSeed,
+  shifted,
+  variationOf,
+} from './step.js';
+export type { FaultKind, FaultTraits, ScheduleStep, Trial, WrittenFault, WrittenStep } from './step.js';
+export { sweepPlan } from './sweep.js';
+export { type Mix, drawVariations } from './variations.js';
+export { timeText, writtenSchedule, writtenStep } from './written.js';

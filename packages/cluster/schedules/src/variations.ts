@@ -1,0 +1,81 @@
+// Variations are what a correct program must bear at any time: stalled threads, syncs that take time, more load,
+// more maintenance and other readers. A schedule has a random subset of them beside its faults (swarm testing).
+
+import { MICROSECOND, MILLISECOND, RandomStream, type SimTime, writeDuration } from '@netreel/sim';
+import type { Variations, VariedWorkload } from './application.js';
+import { between, inGrains, pick, someOf } from './choice.js';
+import { type Budget, type Plan, planOf } from './plan.js';
+import { type FaultStep, type VariationName, type WrittenFault, faultStep } from './step.js';
+
+const LONGEST_STALLS = ['10ms', '50ms', '200ms'];
+const SYNC_TIMES = ['1ms', '4ms', '15ms'];
+const DELETE_SHARES = ['0%', '30%', '50%', '90%'];
+const TRIM_FACTORS = [1 / 16, 1 / 4, 1, 8];
+/** A burst is meant to last for one of these shares of the time that is left. A long one meets more stalls. */
+const BURST_SHARES = { dense: [1 / 64], usual: [1 / 32, 1 / 8, 1, 1] };
+
+/** The chance of each variation, in four. Stalls and slow syncs thin out the load, so some runs have load alone. */
+const MIXES = {
+  all: { 'stalls': 4, 'slow-syncs': 4, 'surges': 4, 'maintenance': 4, 'subscribers': 3 },
+  load: { 'stalls': 0, 'slow-syncs': 0, 'surges': 4, 'maintenance': 4, 'subscribers': 3 },
+  stalls: { 'stalls': 4, 'slow-syncs': 1, 'surges': 2, 'maintenance': 3, 'subscribers': 3 },
+  half: { 'stalls': 2, 'slow-syncs': 2, 'surges': 2, 'maintenance': 2, 'subscribers': 3 },
+  few: { 'stalls': 1, 'slow-syncs': 1, 'surges': 1, 'maintenance': 1, 'subscribers': 3 },
+} satisfies Record<string, Record<VariationName, number>>;
+
+export type Mix = keyof typeof MIXES;
+
+export function drawVariations({ application, faultKinds, between: [from, to] }: Budget, seed: number, mix: Mix): Plan {
+  if (application?.variations === undefined) return [];
+  const { variations, healedAt } = application;
+  const stream = new RandomStream(seed, 'explore/variations');
+  const some = <Name extends VariationName>(name: Name): readonly Variations[Name][number][] =>
+    stream.chance(MIXES[mix][name], 4) ? someOf<Variations[Name][number]>(stream, variations[name]) : [];
+  const [stalled, slowed, isDense] = [some('stalls'), some('slow-syncs'), mix === 'load'];
+  // Bursts of load and of maintenance begin together, since their races need both.
+  const burstAt = inGrains(stream, [from, from + (to - from) / 4]);
+  const burstNs = (healedAt - burstAt) * pick(stream, BURST_SHARES[isDense ? 'dense' : 'usual']);
+  const action = (variation: VariationName, at: SimTime, keys: WrittenFault): FaultStep => ({
+    ...faultStep(faultKinds, at, keys, healedAt - at),
+    variation,
+  });
+  return planOf([
+    ...(stalled.length > 0 ? [action('stalls', from, { stall: stalled, by: pick(stream, LONGEST_STALLS) })] : []),
+    ...(slowed.length > 0
+      ? [action('slow-syncs', from, { disk: 'slow', container: slowed, by: pick(stream, SYNC_TIMES) })]
+      : []),
+    ...some('surges').map((each) => action('surges', burstAt, drawSurge(stream, each, burstNs, isDense))),
+    ...some('maintenance').map(({ name, maintenance: operations }) =>
+      action('maintenance', burstAt, { maintain: name, operations, every: pauseOf(burstNs / operations) }),
+    ),
+    ...some('subscribers').map((each) => action('subscribers', from, drawSubscribers(stream, each))),
+  ]);
+}
+
+function drawSubscribers(stream: RandomStream, { name, feed }: VariedWorkload): WrittenFault {
+  const { readers, deletes, trimEveryNs } = feed!;
+  return {
+    subscribe: name,
+    readers: Array.from({ length: between(stream, [1, 3]) }, () => pick(stream, readers)),
+    ...(deletes && { deletes: pick(stream, DELETE_SHARES) }),
+    ...(trimEveryNs > 0 && { 'trim-every': pauseOf(trimEveryNs * pick(stream, TRIM_FACTORS)) }),
+  };
+}
+
+function drawSurge(stream: RandomStream, most: VariedWorkload, burstNs: number, isDense: boolean): WrittenFault {
+  const clients = between(stream, [most.clients / 2, most.clients]);
+  const operations = Math.ceil(most.operations / (isDense ? 1 : pick(stream, [2, 4])));
+  return {
+    surge: most.name,
+    clients,
+    operations,
+    every: pauseOf((burstNs * clients) / operations),
+    ...(most.keys && { keys: between(stream, most.keys) }),
+  };
+}
+
+/** Rounded, so that a finding is easy to read. */
+function pauseOf(ns: number): string {
+  const grainNs = ns < MILLISECOND ? 100 * MICROSECOND : MILLISECOND;
+  return writeDuration(Math.ceil(ns / grainNs) * grainNs);
+}
