@@ -79,6 +79,7 @@ const CASES: [string, object[], ...string[]][] = [
   ],
   ['a crash between two workloads', [set(), wait(20), ...CRASH, set({ name: 'next' })], PASSES, LOST],
   ['a clean-up between two workloads', [set(), wait(20), redis('flushall'), set({ name: 'next' })], PASSES],
+  ['a reset between two workloads', [set(), wait(4), meant(FLUSH_AND_RESTART), set({ name: 'next' })], PASSES],
   ['clients that end while they settle', [set(), wait(4), ...CRASH, { host1: 'docker rm -f box' }], TOLERATED, LOST],
   ['a crash, then the removal of all', [set(), wait(20), ...CRASH, { host1: 'docker rm -f box db' }], TOLERATED, LOST],
   ['a removal of all that was meant', [set(), wait(4), meant({ host1: 'docker rm -f box db' })], PASSES],

@@ -207,10 +207,13 @@ export class Epochs {
   }
 }
 
-/** The next workload on this key, and its first read. It sends the same reads, or both saw the same new contents. */
+/**
+ * The next workload on this key, and its first read. It sends the same reads, or both saw the same new contents.
+ * A workload that had finished its final reads by then, as before a step with `resets`, has no heir.
+ */
 function heirOf(
   key: KeyHistory,
-  { data }: ClientHistory,
+  { data, isInterrupted, operations }: ClientHistory,
   { otherWorkloads, source: { identity } }: Circumstances,
 ): { readonly name: string; readonly read: ClientOperation } | undefined {
   const [firstAfterWork] = key.readsSince(0);
@@ -218,6 +221,7 @@ function heirOf(
     const reads = history.operations.filter((each) => each.key === key.key && isAnsweredRead(each));
     const [read] = reads;
     if (history.data !== data || !read || !firstAfterWork || read.start < firstAfterWork.start) return [];
+    if (!isInterrupted && operations.every(({ end }) => end < read.start)) return [];
     const theirs = new Set(reads.filter(followsWork).map((each) => key.contentOf(each)));
     const isShared =
       (identity !== undefined && identity === source.identity)
