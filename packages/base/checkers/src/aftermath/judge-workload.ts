@@ -1,6 +1,6 @@
 // Gives a workload its verdict, from its history and the side effects that the lab has recorded beside it.
 
-import { isAnsweredRead } from '../anomaly.js';
+import { type Anomaly, isAnsweredRead } from '../anomaly.js';
 import { DATA_TYPES } from '../data-types/all.js';
 import { workEndOf } from '../evidence.js';
 import { type ClientHistory, type Span, followsWork } from '../history.js';
@@ -36,13 +36,18 @@ function judgeWhole(history: ClientHistory, question: HistoryQuestion, { sideEff
   if (result.verdict === 'undecided') return result;
   const { anomaly } = result;
   const afterWork = { from: workEndOf(history), until: Infinity };
-  const eraser = sideEffects.find(({ kind, step, from }) => kind === 'erased' && step && from >= afterWork.from)?.step;
+  const isCause = ({ from }: Span): boolean => from >= afterWork.from && from <= firstSeenAt(anomaly);
+  const eraser = sideEffects.find((each) => each.kind === 'erased' && each.step && isCause(each))?.step;
   const silence = isInterrupted ? endedClients(name) : excuseOfSilence(name, afterWork, sideEffects);
   const reason = anomaly.kind === 'no final read' ? silence?.reason : eraser && `${eraser} removed a volume`;
   if (reason === undefined) return result;
   const remedy = isInterrupted ? endedClients(name).remedy : askForIntent(name);
   return undecided(anomaly, { reason, remedy, isTolerated: false });
 }
+
+/** When the first wrong answer came. Infinity if the anomaly names none. */
+const firstSeenAt = ({ operations, others = [] }: Anomaly): number =>
+  Math.min(...operations.filter(({ isWrong }) => isWrong).map(({ end }) => end), ...others.map(firstSeenAt));
 
 /** A step's change may show later than the read that follows it, and no read follows it where reads take values. */
 function withHintOfReset(result: Verdict, history: ClientHistory, { sideEffects }: Circumstances): Verdict {
