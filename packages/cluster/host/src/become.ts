@@ -4,6 +4,7 @@ import { type AnyRecord, type ContainedFailure, type Envelope, type FrameBytes, 
   hasRealImages } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
 import type { ActivityObserver, FreeWorkObserver } from './fault/activity.js';
+import type { FaultMetObserver } from './fault/rule.js';
 import type { Guests } from './guests.js';
 import type { HostNode } from './host.js';
 import type { OutsideNews, TellOutside } from './outside/news.js';
@@ -28,6 +29,9 @@ export class NodeMaker {
 
   private readonly powered: PoweredHost[] = [];
   private observer: ActivityObserver | undefined = undefined;
+  private metObserver: FaultMetObserver | undefined = undefined;
+  /** The ids of the rules that have had an effect. */
+  private readonly metRules = new Set<string>();
   /** For labs without real images. */
   private readonly withoutReal: Guests;
 
@@ -48,10 +52,17 @@ export class NodeMaker {
     for (const { programs } of this.powered) programs.observeFreeWork(observer);
   }
 
+  /** Hears once of each fault rule that has had an effect on any node, also before it was set. Undefined ends that. */
+  set onFaultMet(observer: FaultMetObserver | undefined) {
+    this.metObserver = observer;
+    for (const ruleId of this.metRules) observer?.(ruleId);
+  }
+
   become(machine: Machine): LiveNode {
     machine.onFailure = (failure) => this.onFailure?.(failure);
     const powered = machine.lab.nodes[machine.index]!.kind === 'host' ? this.hostOn(machine) : undefined;
     const node = powered?.host ?? this.make(machine);
+    node.faults.onMet = (ruleId) => this.noteMet(ruleId);
     machine.become(powered ?? node);
     this.nodes.set(machine.index, node);
     return node;
@@ -78,6 +89,12 @@ export class NodeMaker {
   release(envelope: Envelope): void {
     const { frame } = envelope.body as { frame?: FrameBytes };
     if (frame instanceof Frame) this.pool.release(frame);
+  }
+
+  private noteMet(ruleId: string): void {
+    if (this.metRules.has(ruleId)) return;
+    this.metRules.add(ruleId);
+    this.metObserver?.(ruleId);
   }
 
   private hostOn(machine: Machine): PoweredHost {

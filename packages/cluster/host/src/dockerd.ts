@@ -32,6 +32,7 @@ import { SandboxDriver } from './drivers/sandbox.js';
 import { enginePort } from './engine-port.js';
 import type { Guests } from './guests.js';
 import { NameFaults } from './fault/names.js';
+import type { FaultMetObserver } from './fault/rule.js';
 import type { OutsidePrograms } from './outside/programs.js';
 import type { PublishedPorts } from './outside/published-ports.js';
 import { NO_COUNTERS } from './process-port.js';
@@ -59,6 +60,7 @@ export interface Ground {
   readonly ports: PublishedPorts;
   /** Told whose processes stand still. */
   readonly realPrograms: OutsidePrograms;
+  readonly noteFaultMet: FaultMetObserver;
   isFaultFree(): boolean;
   /** A container or a network has come, or has a new name. */
   nameAppeared(): void;
@@ -108,7 +110,7 @@ export class Dockerd {
     const flowsStay = !isFixed(lab, 'flows-outlive-containers');
     this.engine = new Engine(enginePort(this), tables.engine);
     this.logs = new LogBroker(machine, this.engine, member, (target, message) => swarm.send(target, message));
-    this.nameFaults = new NameFaults(name, tables.faults, this.engine);
+    this.nameFaults = new NameFaults(name, tables.faults, this.engine, ground.noteFaultMet);
     this.tasks = new NodeTasks(life, this.engine, member, swarm.client);
     const api = new DockerApi(this.engine);
     this.api = new ApiSide(api, (event) => machine.emit(event));

@@ -6,12 +6,11 @@ import { DEFAULT_TUNABLES, isReservedPort, isTunable, parentRefusal, parseLinkSy
   withTunable } from '@netreel/kernel';
 import { canRun } from '@netreel/process';
 import { hasSetting, isFixed, measuredCores } from '@netreel/sim';
-import type { Dockerd } from './dockerd.js';
+import type { Dockerd, Ground } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { asFound } from './drivers/records.js';
 import { gatewayOf } from './fabric.js';
 import { isFrom } from './fault/match.js';
-import type { FaultRules } from './fault/tables.js';
 import { overlayTasks } from './overlay-tasks.js';
 import { overlayPeers } from './peers.js';
 import { hostFiles } from './process-port.js';
@@ -41,12 +40,12 @@ export function enginePort(dockerd: Dockerd): EnginePort {
       dockerd.decided(event);
     },
     usage: (container) => dockerd.usageOf(container),
-    isUsedUp: (resource) => isUsedUp(tables.faults, name, resource),
+    isUsedUp: (resource) => isUsedUp(dockerd.ground, resource),
     startsTakeTime: hasSetting(lab, 'runtime-start-delay'),
     hasExt4: hasSetting(lab, 'ext4-journal'),
     hasInstantPulls: hasSetting(lab, 'instant-pulls'),
-    turnDelayNs: (container) => turnDelayNs(machine, tables.faults, tables.engine.containers.get(container)!),
-    startTimeNs: (container) => startTimeNs(machine, tables.faults, tables.engine.containers.get(container)!),
+    turnDelayNs: (container) => turnDelayNs(dockerd.ground, tables.engine.containers.get(container)!),
+    startTimeNs: (container) => startTimeNs(dockerd.ground, tables.engine.containers.get(container)!),
     ephemeralPorts: () => {
       const [first, last] = dockerd.tunables['net.ipv4.ip_local_port_range'];
       return { first, last, isReserved: (port) => isReservedPort(dockerd.tunables, port) };
@@ -89,9 +88,11 @@ export function enginePort(dockerd: Dockerd): EnginePort {
   };
 }
 
-/** Whether a fault took all ports of the host, or all addresses of a network. */
-function isUsedUp(faults: FaultRules, host: string, resource: string): boolean {
-  return [...faults.values()].some((rule) => isFrom(rule, host)
+/** Whether a fault took all ports of the host, or all addresses of a network. The engine asks when it needs one. */
+function isUsedUp({ machine, tables, noteFaultMet }: Ground, resource: string): boolean {
+  const rules = [...tables.faults.values()].filter((rule) => isFrom(rule, machine.name)
     && (rule.effect.kind === 'ports-taken' ? resource === 'ports'
       : rule.effect.kind === 'addresses-taken' && rule.effect.network === resource));
+  for (const { id } of rules) noteFaultMet(id);
+  return rules.length > 0;
 }

@@ -97,7 +97,7 @@ export class HostNode implements Behaviour {
     this.kernel.flowCache.mode = lab.flowCache ?? 'on';
     this.tables = tables ?? emptyHostTables(this.kernel.tables);
     this.faults = faults ?? new Faults(machine, this.tables.faults, () => this.tables.engine.networks.values());
-    this.workloads = new NodeWorkloads(machine, this.tables.faults, this.tables.engine);
+    this.workloads = new NodeWorkloads(machine, this.tables.faults, this.faults.noteMet, this.tables.engine);
     this.targets = new FoundTargets(machine, this.tables.engine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index), shortcuts);
@@ -128,7 +128,7 @@ export class HostNode implements Behaviour {
     this.interfaces = new RealInterfaces(this.kernel, pool, this.tables.engine, tellOutside);
     this.dockerd = new Dockerd({ machine, life, images, ports: this.ports, realPrograms: this.realPrograms,
       tables: this.tables, kernel: this.kernel, processes: this.processes, catalogue: runnable, gossip: this.gossip,
-      swarm: this.swarm, network: this.network,
+      swarm: this.swarm, network: this.network, noteFaultMet: this.faults.noteMet,
       isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.nameAppeared(),
       disturbSwarm: () => { if (this.tables.swarm.member.node !== '') this.calm.disturb(); },
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });

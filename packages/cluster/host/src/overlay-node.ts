@@ -20,7 +20,7 @@ export class OverlayNode implements Behaviour {
   readonly tables = emptyOverlayTables();
   readonly control: ControlPlane;
   private readonly uplink: Uplink;
-  private readonly faults: Faults;
+  readonly faults: Faults;
   private readonly calm: Calm;
   private readonly messenger: Messenger;
   private stack: ServiceStack | undefined = undefined;

@@ -7,7 +7,7 @@ import { Faults, type MachineFaults } from './fault/faults.js';
 import { choicesFor } from './fault/power-loss.js';
 import { ProgramFaults } from './fault/programs.js';
 import { Restorer } from './fault/restore.js';
-import { type EffectOf, type MachineEffect, type NameEffect, declarationOf } from './fault/effects/all.js';
+import { type EffectOf, type MachineEffect, type NameEffect, declarationOf, hasTrait } from './fault/effects/all.js';
 import type { FaultSite } from './fault/effects/declaration.js';
 import type { FaultRule } from './fault/rule.js';
 import type { Guests } from './guests.js';
@@ -122,9 +122,13 @@ export class PoweredHost implements Behaviour, MachineFaults {
 
   placesChanged(): void {
     this.programs.containersChanged();
+    for (const rule of this.tables.faults.values()) {
+      if (this.holding.get(rule.effect.kind as EffectKind)?.has(rule.id)) this.noteHostMet(rule);
+    }
   }
 
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void {
+    this.noteHostMet(rule);
     const end = declarationOf(effect).begin?.(effect, this.siteOf(rule));
     if (end) this.endings.set(rule.id, end);
     if (effect.kind === 'power-loss' && effect.restore === true) this.restorer.keep(rule.id, this.restorer.living());
@@ -140,6 +144,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
       default:
         if (this.hasPower) this.troubles.begin(rule.id, effect);
         else this.troubles.beginWithoutPower(rule.id, effect);
+        if (effect.kind === 'link-down') this.noteHostMet(rule);
     }
   }
 
@@ -166,6 +171,13 @@ export class PoweredHost implements Behaviour, MachineFaults {
         return;
       default: if (this.hasPower) this.troubles.end(rule.id, effect);
     }
+  }
+
+  /** A fault of the whole host meets the containers that run there. A second power loss keeps them down. */
+  private noteHostMet(rule: FaultRule): void {
+    if (!hasTrait(rule, 'isHostWide') && !this.troubles.silences(rule.id)) return;
+    if (!this.hasPower && rule.effect.kind !== 'power-loss') return;
+    if (this.restorer.living().length > 0) this.faults.noteMet(rule.id);
   }
 
   private engineGone(): void {
@@ -226,7 +238,10 @@ export class PoweredHost implements Behaviour, MachineFaults {
   private siteOf(rule: FaultRule): FaultSite {
     const { machine, host } = this;
     return { rule, machine, host, draws: () => machine.random(`fault/${rule.id}/effect`),
-      record: (detail) => machine.emit({ type: 'FaultStruck', rule: rule.id, detail } as AnyRecord) };
+      record: (detail) => {
+        machine.emit({ type: 'FaultStruck', rule: rule.id, detail } as AnyRecord);
+        this.faults.noteMet(rule.id);
+      } };
   }
 
   /** Of the rules about the clock the last one holds. */

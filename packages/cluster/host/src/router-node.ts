@@ -81,10 +81,10 @@ export class RouterNode implements Behaviour {
     this.uplink.links = this.links = new Links(machine, this.kernel, this.faults, this.uplink);
     this.fabric = Fabric.of(machine.lab);
     this.kernel.transitMacOf = (address) => this.fabric.hostAt(address)?.mac;
-    this.faults.own = this.gateways = new SiteGateways(machine.lab, this.kernel, this.tables.faults, OUTSIDE_ADDRESS);
+    this.faults.own = this.gateways = new SiteGateways(machine.lab, this.kernel, this.faults, OUTSIDE_ADDRESS);
     // The router runs no guests of users, but its workloads speak TLS.
     const libraries = runtimes.flatMap(({ tls }) => (tls === undefined ? [] : [{ tls, programFor: () => undefined }]));
-    this.workloads = new NodeWorkloads(machine, this.faults.rules);
+    this.workloads = new NodeWorkloads(machine, this.faults.rules, this.faults.noteMet);
     this.faults.onAdded = (rule) => this.workloads.addLoad(rule);
     const port = processPort(machine, this.kernel, undefined, undefined, undefined, undefined, this.workloads);
     this.processes = new Processes({ ...port, tracing: this.faults.sideEffects }, catalogueOf(catalogue, libraries));

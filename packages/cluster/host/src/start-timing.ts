@@ -2,8 +2,9 @@
 
 import type { ContainerRow } from '@netreel/engine';
 import { MILLISECOND, type Machine, hasSetting } from '@netreel/sim';
+import type { Ground } from './dockerd.js';
 import { isFrom } from './fault/match.js';
-import type { FaultEffect } from './fault/effects/all.js';
+import type { FaultRule } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
 import { isNamed } from './fault/named.js';
 
@@ -11,25 +12,30 @@ import { isNamed } from './fault/named.js';
 const TOGETHER_NS = 100 * MILLISECOND;
 
 /** How long a container that the engine starts by itself waits for its turn. */
-export function turnDelayNs(machine: Machine, rules: FaultRules, row: ContainerRow): number {
-  for (const effect of effectsOn(machine, rules)) {
+export function turnDelayNs({ machine, tables, noteFaultMet }: Ground, row: ContainerRow): number {
+  const isRandom = hasSetting(machine.lab, 'random-restart-order');
+  for (const { id, effect } of rulesOn(machine, tables.faults)) {
     const order = effect.kind === 'start-order' ? effect.containers : [];
     const rank = order.findIndex((name) => isNamed(row, name));
-    if (rank >= 0) return Math.floor((TOGETHER_NS * rank) / Math.max(1, order.length - 1));
+    if (rank < 0) continue;
+    if (rank > 0 || isRandom) noteFaultMet(id);
+    return Math.floor((TOGETHER_NS * rank) / Math.max(1, order.length - 1));
   }
-  return hasSetting(machine.lab, 'random-restart-order') ? machine.random('start order').below(TOGETHER_NS) : 0;
+  return isRandom ? machine.random('start order').below(TOGETHER_NS) : 0;
 }
 
 /** Computing takes no virtual time, so a container's first process waits this long before its program begins. */
-export function startTimeNs(machine: Machine, rules: FaultRules, row: ContainerRow): number {
+export function startTimeNs({ machine, tables, noteFaultMet }: Ground, row: ContainerRow): number {
   const { startTimes = {}, startTimesFrom = 0 } = machine.lab;
   const times = machine.now() < startTimesFrom ? [] : Object.entries(startTimes);
   let ns = times.find(([name]) => isNamed(row, name))?.[1] ?? 0;
-  for (const effect of effectsOn(machine, rules)) {
-    if (effect.kind === 'slow-start' && isNamed(row, effect.container)) ns += effect.delayNs;
+  for (const { id, effect } of rulesOn(machine, tables.faults)) {
+    if (effect.kind !== 'slow-start' || effect.delayNs === 0 || !isNamed(row, effect.container)) continue;
+    noteFaultMet(id);
+    ns += effect.delayNs;
   }
   return ns;
 }
 
-const effectsOn = ({ name }: Machine, rules: FaultRules): FaultEffect[] =>
-  [...rules.values()].filter((rule) => isFrom(rule, name)).map(({ effect }) => effect);
+const rulesOn = ({ name }: Machine, rules: FaultRules): FaultRule[] =>
+  [...rules.values()].filter((rule) => isFrom(rule, name));

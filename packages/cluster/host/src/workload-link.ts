@@ -6,7 +6,7 @@ import type { LoadListener, ReadOrder, WorkloadLink } from '@netreel/process';
 import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
 import { containersEvenIfStopped } from './fault/named.js';
-import type { FaultRule } from './fault/rule.js';
+import type { FaultMetObserver, FaultRule } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
 import { describeTarget, targetsOf } from './fault/targets.js';
 import { addressOfHost } from './host-names.js';
@@ -24,6 +24,7 @@ export class NodeWorkloads implements WorkloadLink {
   constructor(
     private readonly machine: Machine,
     private readonly faults: FaultRules,
+    private readonly noteMet: FaultMetObserver,
     private readonly engine?: EngineTables,
   ) {}
 
@@ -64,7 +65,11 @@ export class NodeWorkloads implements WorkloadLink {
     if (!('workload' in effect) || !this.loadListeners.has(effect.workload)) return;
     const target = describeTarget(targetsOf(rule)[0]!);
     this.machine.emit(recordOf(hostEvents, { type: 'FaultTargetFound', rule: id, target }));
-    this.loadListeners.get(effect.workload)!(effect, () => this.faults.get(id) === rule);
+    this.loadListeners.get(effect.workload)!(
+      effect,
+      () => this.faults.get(id) === rule,
+      () => this.noteMet(id),
+    );
   }
 
   keepInterim(workload: string, history: string): void {

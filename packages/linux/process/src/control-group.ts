@@ -26,6 +26,13 @@ export interface Limits {
   readonly cpu?: CpuLimits;
 }
 
+/** A fault that takes the processor from single threads. */
+export interface ThreadStalls {
+  /** 0 if the container's threads do not stall. */
+  longestStallNs(container: string): number;
+  threadStalled(container: string): void;
+}
+
 /** What all groups of a machine share. */
 export class MachineLimits {
   readonly processor = Processor.ofMachine();
@@ -34,7 +41,7 @@ export class MachineLimits {
   /** Set while a fault slows programs. */
   slowness: ((container: string) => number) | undefined = undefined;
   /** Set while a fault stalls single threads. */
-  longestStall: ((container: string) => number) | undefined = undefined;
+  threadStalls: ThreadStalls | undefined = undefined;
   onFreeComputing: FreeComputingObserver | undefined = undefined;
   /** Undefined where computing is free. */
   readonly cores: Cores | undefined;
@@ -106,8 +113,12 @@ export class ControlGroup implements MemoryGroup {
   }
 
   get longestStallNs(): number {
-    const { longestStall } = this.machine;
-    return longestStall !== undefined && this.mayWait ? longestStall(this.owner?.container ?? '') : 0;
+    const { threadStalls } = this.machine;
+    return threadStalls !== undefined && this.mayWait ? threadStalls.longestStallNs(this.owner?.container ?? '') : 0;
+  }
+
+  threadStalled(): void {
+    this.machine.threadStalls?.threadStalled(this.owner?.container ?? '');
   }
 
   /** The CPU time that its guests have had; undefined if none was measured. */

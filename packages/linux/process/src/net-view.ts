@@ -135,7 +135,8 @@ export interface Subscribers {
 
 /** What a fault adds to a checked workload. */
 export type AddedLoad = Surge | Subscribers | (LoadPace & { readonly kind: 'maintain' });
-export type LoadListener = (load: AddedLoad, isInForce: () => boolean) => void;
+/** `noteMet` is to be called whenever the fault makes a client do something. */
+export type LoadListener = (load: AddedLoad, isInForce: () => boolean, noteMet: () => void) => void;
 
 /** What a checked workload learns of the lab and tells it. */
 export interface WorkloadLink {

@@ -5,7 +5,7 @@ import type { SimTime } from '@netreel/sim';
 import type { FreeComputingObserver } from './computing/cpu-meter.js';
 import type { Confines } from './confines.js';
 import type { Credentials, FileTree, ProcessRow, Program, ProgramMark, Signal } from './contract.js';
-import type { Limits } from './control-group.js';
+import type { Limits, ThreadStalls } from './control-group.js';
 import type { Ending } from './guest/runtime.js';
 import type { ProcessUsage } from './usage.js';
 
@@ -101,8 +101,8 @@ export interface ProcessTable {
   resume(pid: number): void;
   /** Set while a fault slows programs: how long those of a container wait before they run. */
   slowness: ((container: string) => number) | undefined;
-  /** While a fault stalls single threads, `longestNs` says for how long at most in a container. */
-  stallThreads(longestNs: ((container: string) => number) | undefined): void;
+  /** Undefined while no fault stalls single threads. */
+  stallThreads(stalls: ThreadStalls | undefined): void;
   observeFreeComputing(observer: FreeComputingObserver): void;
   /** No process of a container runs before this moment. */
   stall(pidns: string, until: SimTime): void;

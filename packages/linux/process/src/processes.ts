@@ -3,7 +3,7 @@
 import { type Handler, NEVER, RowMap, type SimTime, TextMap } from '@netreel/sim';
 import type { CpuStat } from './computing/cores.js';
 import type { FreeComputingObserver } from './computing/cpu-meter.js';
-import { ControlGroup, type Limits, MachineLimits } from './control-group.js';
+import { ControlGroup, type Limits, MachineLimits, type ThreadStalls } from './control-group.js';
 import type { Credentials, Outlet, ProcessIo, ProcessRow, ProcessSpec, ProcessTable, Program, Signal,
   TextSource } from './contract.js';
 import { ProgramFailure } from './failure.js';
@@ -236,7 +236,7 @@ export class Processes implements ProcessTable {
   get slowness(): ProcessTable['slowness'] { return this.machine.slowness; }
   set slowness(slowness: ProcessTable['slowness']) { this.machine.slowness = slowness; }
 
-  stallThreads(longestNs: ((container: string) => number) | undefined): void { this.machine.longestStall = longestNs; }
+  stallThreads(stalls: ThreadStalls | undefined): void { this.machine.threadStalls = stalls; }
 
   observeFreeComputing(observer: FreeComputingObserver): void { this.machine.onFreeComputing = observer; }
 

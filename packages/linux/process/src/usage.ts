@@ -44,6 +44,10 @@ export abstract class ObservedProcess extends ProcessSockets {
     return this.group.longestStallNs;
   }
 
+  threadStalled(): void {
+    this.group.threadStalled();
+  }
+
   newCpuMeter(cutOffs: CutOffs): CpuMeter | undefined {
     return this.group.newCpuMeter(cutOffs);
   }

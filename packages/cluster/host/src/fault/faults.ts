@@ -6,7 +6,7 @@ import { SideEffectRecorder } from '../side-effects/recorder.js';
 import { type Fate, type Strike, strikeOf, unharmed } from './fate.js';
 import { type KnownNetwork, isFrom, isOnPath, matcherOf } from './match.js';
 import { type MachineEffect, type NameEffect, type TrafficEffect, isAboutTraffic } from './effects/all.js';
-import type { FaultRule } from './rule.js';
+import { type FaultMetObserver, type FaultRule, STRUCK_SUFFIX } from './rule.js';
 import { type FaultRules, isOfFault, ruleOf } from './tables.js';
 import type { Traffic } from './traffic.js';
 
@@ -68,9 +68,14 @@ export class Faults {
 
   /** For onlookers alone: a rule changed bytes of a frame. */
   onCorrupted: ((frame: Frame) => void) | undefined = undefined;
+  onMet: FaultMetObserver | undefined = undefined;
   /** A rule came or went. */
   onChanged: () => void = () => undefined;
   onAdded: (rule: FaultRule) => void = () => undefined;
+
+  /** A rule has had an effect on something. Only an observer learns of that. */
+  readonly noteMet: FaultMetObserver = (id) =>
+    this.onMet?.(id.endsWith(STRUCK_SUFFIX) ? id.slice(0, -STRUCK_SUFFIX.length) : id);
 
   /** Takes an order about faults; false when the input is about something else. */
   onInput(input: AnyRecord): boolean {
@@ -172,8 +177,11 @@ export class Faults {
       each.keptRun = 0;
       if (!strikes()) continue;
       const { delayNs } = fate;
+      const copies = fate.copies.length;
       strike(traffic, fate, this.machine.now());
-      if (fate.lostTo !== '' || rule.effect.kind === 'corrupt' || fate.delayNs - delayNs >= HELD_BACK_NS) {
+      const isHarmed = fate.lostTo !== '' || rule.effect.kind === 'corrupt';
+      if (isHarmed || fate.delayNs > delayNs || fate.copies.length > copies) this.noteMet(rule.id);
+      if (isHarmed || fate.delayNs - delayNs >= HELD_BACK_NS) {
         each.keptRun = keptRun + 1;
         this.sideEffects.faults?.noteKept(rule, nodes, each.keptRun);
       }
@@ -184,8 +192,14 @@ export class Faults {
     return fate;
   }
 
-  /** The rule has struck. One with a count goes after its last strike. */
-  countDown(rule: FaultRule): void {
+  /** The rule has struck a call or a connection. */
+  struck(rule: FaultRule): void {
+    this.noteMet(rule.id);
+    this.countDown(rule);
+  }
+
+  /** A rule with a count goes after its last strike. */
+  private countDown(rule: FaultRule): void {
     if (rule.count === 0) return;
     const count = (this.counts.get(rule.id) ?? 0) + 1;
     this.counts.set(rule.id, count);

@@ -3,7 +3,7 @@
 import { Engine, type EngineTables } from '@netreel/engine';
 import type { NameTrouble } from '@netreel/programs';
 import type { NameEffect } from './effects/all.js';
-import type { FaultRule } from './rule.js';
+import type { FaultMetObserver, FaultRule } from './rule.js';
 import { isFrom } from './match.js';
 import type { FaultRules } from './tables.js';
 import { isNamed } from './named.js';
@@ -17,7 +17,8 @@ export class NameFaults {
   /** By rule: an engine that knows what this one knew when the fault began. */
   private readonly remembered = new Map<string, Engine>();
 
-  constructor(private readonly host: string, private readonly rules: FaultRules, private readonly engine: Engine) {}
+  constructor(private readonly host: string, private readonly rules: FaultRules, private readonly engine: Engine,
+    private readonly noteMet: FaultMetObserver) {}
 
   /** A fault began: what it makes stale is kept as it is now. */
   began({ id, effect }: FaultRule): void {
@@ -31,16 +32,25 @@ export class NameFaults {
   troubleOf(container: string, name: string): NameTrouble | undefined {
     const rules = this.rulesFor(container, name);
     if (rules.length === 0) return undefined;
+    const failing = rules.find(({ effect }) => effect.failure !== '');
+    for (const rule of rules) if (rule === failing || rule.effect.delayNs > 0) this.noteMet(rule.id);
     return {
-      failure: rules.find(({ effect }) => effect.failure !== '')?.effect.failure ?? '',
+      failure: failing?.effect.failure ?? '',
       delayNs: rules.reduce((sum, { effect }) => sum + effect.delayNs, 0),
       missing: rules.reduce((sum, { effect }) => sum + effect.missing, 0),
     };
   }
 
   resolve(container: string, name: string, six: boolean): Resolved {
-    const stale = this.rulesFor(container, name).find(({ effect }) => effect.stale);
-    return (this.remembered.get(stale?.id ?? '') ?? this.engine).resolveName(container, name, six);
+    const rules = this.rulesFor(container, name);
+    const stale = rules.find(({ effect }) => effect.stale);
+    const current = this.engine.resolveName(container, name, six);
+    const told = this.remembered.get(stale?.id ?? '')?.resolveName(container, name, six) ?? current;
+    if (stale !== undefined && textOf(told) !== textOf(current)) this.noteMet(stale.id);
+    // An answer never loses its only address.
+    const hasSeveral = told !== 'unknown' && told.addresses.length > 1;
+    for (const { id, effect } of rules) if (effect.missing > 0 && hasSeveral) this.noteMet(id);
+    return told;
   }
 
   private rulesFor(container: string, name: string): readonly NameRule[] {
@@ -52,6 +62,9 @@ export class NameFaults {
         || rule.effect.clients.some((each) => client !== undefined && isNamed(client, each))));
   }
 }
+
+const textOf = (answer: Resolved): string =>
+  (answer === 'unknown' ? answer : answer.addresses.map(String).sort().join());
 
 const NONE: readonly NameRule[] = [];
 

@@ -3,7 +3,7 @@
 
 import { type ContainerRow, type FileCall, type FileContent, type FileGate, sizeIn } from '@netreel/engine';
 import type { Cut, Impairment, SocketFaults } from '@netreel/kernel';
-import { errnoText } from '@netreel/process';
+import { type ThreadStalls, errnoText } from '@netreel/process';
 import type { Machine, SimTime } from '@netreel/sim';
 import { DiskQueue } from '../capacity/disk-queue.js';
 import { Workers } from '../capacity/workers.js';
@@ -21,7 +21,7 @@ type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
 
 const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'stall', 'after-file-calls']);
 
-export class ProgramFaults implements FileGate, SocketFaults {
+export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   private observer: ActivityObserver | undefined = undefined;
   private freeWork: FreeWorkObserver | undefined = undefined;
   private readonly disk: DiskQueue | undefined;
@@ -70,8 +70,8 @@ export class ProgramFaults implements FileGate, SocketFaults {
     engine.files.gate = needsBoth || this.freeWork || has('after-file-calls') ? this : undefined;
     kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream') ? this : undefined;
     kernel.onRebuffed = this.storms?.rebuffed;
-    processes.slowness = has('slow') ? (id) => total(this.rulesFor('slow', this.rowsOf(id))) : undefined;
-    processes.stallThreads(has('stall') ? (id) => this.longestStallNs(id) : undefined);
+    processes.slowness = has('slow') ? (id) => this.imposedNs('slow', id) : undefined;
+    processes.stallThreads(has('stall') ? this : undefined);
     if (this.freeWork === undefined) return;
     processes.observeFreeComputing((id, ns, isBuiltIn) => {
       for (const { name } of this.rowsOf(id)) this.freeWork!.computed(name, this.machine.trueNow(), ns, isBuiltIn);
@@ -83,7 +83,9 @@ export class ProgramFaults implements FileGate, SocketFaults {
     this.disk?.powerLost();
   }
 
-  private longestStallNs(container: string): number {
+  // --- ThreadStalls ---
+
+  longestStallNs(container: string): number {
     let ns = this.longestStalls.get(container);
     if (ns !== undefined) return ns;
     ns = Math.max(0, ...this.rulesFor('stall', this.rowsOf(container)).map(({ effect }) => effect.delayNs));
@@ -91,13 +93,19 @@ export class ProgramFaults implements FileGate, SocketFaults {
     return ns;
   }
 
+  threadStalled(container: string): void {
+    this.noteMet(this.rulesFor('stall', this.rowsOf(container)));
+  }
+
   // --- FileGate ---
 
   refusal(container: string, needsRoom: boolean, writesData: boolean): string | undefined {
-    const modes = this.rulesFor('disk', this.rowsOf(container)).map(({ effect }) => effect.mode);
-    if (modes.includes('error') || this.triggers.isDying(container)) return errnoText('EIO');
-    const isFull = (needsRoom && modes.includes('full')) || ((needsRoom || writesData) && modes.includes('full-cow'));
-    return isFull ? errnoText('ENOSPC') : undefined;
+    if (this.triggers.isDying(container)) return errnoText('EIO');
+    const refuses = { 'error': true, 'full': needsRoom, 'full-cow': needsRoom || writesData, 'slow': false };
+    const rules = this.rulesFor('disk', this.rowsOf(container)).filter(({ effect }) => refuses[effect.mode]);
+    if (rules.length === 0) return undefined;
+    this.noteMet(rules);
+    return errnoText(rules.some(({ effect }) => effect.mode === 'error') ? 'EIO' : 'ENOSPC');
   }
 
   finished(
@@ -111,7 +119,7 @@ export class ProgramFaults implements FileGate, SocketFaults {
     const [row] = this.rowsOf(container);
     if (row === undefined) return;
     if (written !== undefined) this.disk?.write(sizeIn(written));
-    if ((call === 'fsync' || call === 'sync') && this.faultedSyncNs(container) === 0) {
+    if ((call === 'fsync' || call === 'sync') && total(this.rulesFor('disk', [row])) === 0) {
       this.freeWork?.synced(row.name, this.machine.trueNow());
     }
     if (this.observer !== undefined) {
@@ -135,16 +143,12 @@ export class ProgramFaults implements FileGate, SocketFaults {
   }
 
   syncDelayNs(container: string): number {
-    return this.faultedSyncNs(container) + (this.disk?.syncDelayNs(this.machine.now()) ?? 0);
-  }
-
-  private faultedSyncNs(container: string): number {
-    return total(this.rulesFor('disk', this.rowsOf(container)));
+    return this.imposedNs('disk', container) + (this.disk?.syncDelayNs(this.machine.now()) ?? 0);
   }
 
   stall(container: string): void {
     const from = Math.max(this.stalls.get(container) ?? 0, this.machine.now());
-    const until = from + this.faultedSyncNs(container) + (this.disk?.syncDelayNs(from) ?? 0);
+    const until = from + this.imposedNs('disk', container) + (this.disk?.syncDelayNs(from) ?? 0);
     if (until === from) return;
     this.stalls.set(container, until);
     this.host().processes.stall(container, until);
@@ -170,6 +174,8 @@ export class ProgramFaults implements FileGate, SocketFaults {
       joinNs: Math.max(0, ...amounts('join')),
       cutIn: cutBut('out'),
       cutOut: cutBut('in'),
+      struck: (action, amount) =>
+        this.noteMet(rules.filter(({ effect }) => effect.action === action && effect.amount === amount)),
     };
   }
 
@@ -197,9 +203,20 @@ export class ProgramFaults implements FileGate, SocketFaults {
 
   private cutOf(rule: RuleOf<'stream'> | undefined): Cut | undefined {
     if (rule === undefined) return undefined;
-    const cut = this.cuts.get(rule) ?? { bytes: rule.effect.amount, struck: () => this.host().faults.countDown(rule) };
+    const cut = this.cuts.get(rule) ?? { bytes: rule.effect.amount, struck: () => this.host().faults.struck(rule) };
     this.cuts.set(rule, cut);
     return cut;
+  }
+
+  /** The delay of a turn or a sync that the container is about to suffer. */
+  private imposedNs(kind: 'slow' | 'disk', container: string): number {
+    const rules = this.rulesFor(kind, this.rowsOf(container)).filter(({ effect }) => effect.delayNs > 0);
+    this.noteMet(rules);
+    return total(rules);
+  }
+
+  private noteMet(rules: readonly FaultRule[]): void {
+    for (const { id } of rules) this.host().faults.noteMet(id);
   }
 
   private rulesFor<K extends Kind>(kind: K, rows: readonly ContainerRow[]): RuleOf<K>[] {

@@ -45,6 +45,9 @@ export interface InsideMatch {
 /** Ends the id of the rule that a host adds when a rule of the kind `after-file-calls` strikes. */
 export const STRUCK_SUFFIX = '/struck';
 
+/** Hears that the rule with this id has had an effect on something. */
+export type FaultMetObserver = (ruleId: string) => void;
+
 /** One directed rule. A fault of a scenario is one or more of them: `NAME`, or `NAME/PART`. */
 export interface FaultRule {
   readonly id: string;

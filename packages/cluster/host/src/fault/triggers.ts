@@ -37,9 +37,10 @@ export class FileCallTriggers {
     const due = rules.filter((rule) => !this.spent.has(rule) && this.counted(rule, row.id) >= rule.effect.calls);
     if (due.length === 0) return;
     const { machine, restorer } = this;
-    const { processes, targets } = this.host();
+    const { processes, targets, faults } = this.host();
     for (const rule of due) {
       this.spent.add(rule);
+      faults.noteMet(rule.id);
       targets.note(rule.id, { kind: 'container', name: rule.effect.container });
       if (rule.effect.restore === true) restorer.keep(rule.id, restorer.living([row]));
     }

@@ -1,6 +1,7 @@
 // What befalls parts of a machine while its power is on: containers killed or paused, links without a carrier, limits
 // that are reached.
 
+import type { ContainerRow } from '@netreel/engine';
 import { LINK_KINDS, type LinkRow } from '@netreel/kernel';
 import { type Machine, type Ticket, startOperation } from '@netreel/sim';
 import { HOST_NETNS } from '../drivers/bridge.js';
@@ -70,27 +71,35 @@ export class Troubles {
   }
 
   private hit(rule: string, effect: EffectOf<'container'>): void {
-    const { engine, dockerd, kernel, targets } = this.host();
+    const { engine, faults, targets } = this.host();
     const rows = containersNamed(engine.tables, effect.container);
     this.keep(rule, effect);
     if (rows.length === 0 && [...engine.tables.containers.values()].some((row) => isNamed(row, effect.container))) {
       targets.note(rule, { kind: 'stopped container', name: effect.container });
     }
     if (effect.action === 'reset') targets.reportUnreached(effect.container, ['host']);
-    for (const { id, netns } of rows) {
+    for (const row of rows) {
       targets.note(rule, { kind: 'container', name: effect.container });
-      if (effect.action === 'pause') this.freeze(rule, id);
-      // As by the kernel that is out of memory: nobody meant it, so restart policies apply.
-      else if (effect.action === 'kill') engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
-      // Without an engine nobody stops it, until the next engine stops all containers.
-      else if (effect.action === 'restart' && dockerd.answers) this.restorer.stop(id);
-      else if (effect.action === 'reset' && netns !== HOST_NETNS) kernel.stack(netns)?.resetConnections(effect.ports!);
+      if (effect.action === 'pause') this.freeze(rule, row.id);
+      else if (this.strike(row, effect)) faults.noteMet(rule);
     }
     if (effect.everyNs === 0) return;
     this.timers.set(rule, this.machine.schedule(this.machine.now() + effect.everyNs, { fire: () => {
       this.thaw(rule);
       this.hit(rule, effect);
     } }, undefined));
+  }
+
+  /** Kills or stops a running container, or resets its connections. False if that did nothing. */
+  private strike({ id, netns }: ContainerRow, { action, ports }: EffectOf<'container'>): boolean {
+    const { engine, dockerd, kernel } = this.host();
+    if (action === 'reset') return netns !== HOST_NETNS && (kernel.stack(netns)?.resetConnections(ports!) ?? 0) > 0;
+    // As by the kernel that is out of memory: nobody meant it, so restart policies apply.
+    if (action === 'kill') engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
+    else if (dockerd.answers) this.restorer.stop(id);
+    // Without an engine nobody stops it, until the next engine stops all containers.
+    else return false;
+    return true;
   }
 
   private keep(rule: string, { container, restore }: EffectOf<'container'>): void {
@@ -106,9 +115,13 @@ export class Troubles {
   private freeze(rule: string, container: string): void {
     // One that was killed while it was frozen runs again.
     const isPaused = this.host().tables.engine.containers.get(container)?.status === 'paused';
-    if (isPaused && isHeld(this.frozen, container)) hold(this.frozen, rule, container);
+    const holdFrozen = (): void => {
+      hold(this.frozen, rule, container);
+      this.host().faults.noteMet(rule);
+    };
+    if (isPaused && isHeld(this.frozen, container)) holdFrozen();
     else startOperation<unknown>(this.host().engine.pauseContainer(container), (refusal) => {
-      if (refusal === undefined) hold(this.frozen, rule, container);
+      if (refusal === undefined) holdFrozen();
     });
   }
 
@@ -116,6 +129,11 @@ export class Troubles {
     for (const container of release(this.frozen, rule)) {
       startOperation<unknown>(this.host().engine.unpauseContainer(container), () => undefined);
     }
+  }
+
+  /** Whether the rule keeps a link down. */
+  silences(rule: string): boolean {
+    return this.silenced.has(rule);
   }
 
   private silence(rule: string, name: string): void {

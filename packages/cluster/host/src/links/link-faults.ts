@@ -1,9 +1,10 @@
 // Faults that name a switch. They strike on its links, and traffic is routed around a link that they cut.
 
 import { type LinkSpec, type Machine, isMeshLink, isSwitch, namesAt, reportCaveat } from '@netreel/sim';
+import type { Frame } from '@netreel/wire';
 import { Fabric } from '../fabric.js';
 import { isOnPath } from '../fault/match.js';
-import type { FaultRule } from '../fault/rule.js';
+import type { FaultMetObserver, FaultRule } from '../fault/rule.js';
 import type { FaultRules } from '../fault/tables.js';
 import { LinkPaths, adviceToLinkRouter } from './paths.js';
 
@@ -40,6 +41,8 @@ export class Routes {
   private learnt: readonly FaultRule[] = [];
   /** Made when a frame needs them, since many rules can come at once. */
   private known: LinkPaths | undefined = undefined;
+  /** The links that each of those rules cuts, until a frame has had to avoid one. */
+  private unmetCuts: Map<string, ReadonlySet<LinkSpec>> | undefined = undefined;
   private isFrozen = false;
   /** The nodes that `reportSkippedFaults` has judged under the present rules. */
   private readonly judged = new Set<number>();
@@ -47,11 +50,29 @@ export class Routes {
   constructor(
     private readonly machine: Machine,
     private readonly rules: FaultRules,
+    private readonly noteMet: FaultMetObserver,
   ) {}
 
   get paths(): LinkPaths {
     const { lab } = this.machine;
     return (this.known ??= new LinkPaths(lab, cutLinks(lab.underlay.links ?? [], this.learnt)));
+  }
+
+  /** A frame is routed. A rule meets it, too, by cutting a link of its usual path. */
+  noteRouted(origin: number, target: number, frame: Frame): void {
+    const { lab } = this.machine;
+    this.unmetCuts ??= new Map(
+      this.learnt
+        .map((rule) => [rule.id, cutLinks(lab.underlay.links ?? [], [rule])] as const)
+        .filter(([, links]) => links.size > 0),
+    );
+    if (this.unmetCuts.size === 0) return;
+    const usual = Fabric.of(lab).paths.between(origin, target, frame);
+    for (const [id, links] of this.unmetCuts) {
+      if (!usual.some((link) => links.has(link))) continue;
+      this.unmetCuts.delete(id);
+      this.noteMet(id);
+    }
   }
 
   /** A client on the router has reached `target` past the switches. Warns if other hosts would meet a fault there. */
@@ -98,6 +119,6 @@ export class Routes {
 
   private learn(rules: readonly FaultRule[]): void {
     this.learnt = rules;
-    this.known = undefined;
+    this.known = this.unmetCuts = undefined;
   }
 }

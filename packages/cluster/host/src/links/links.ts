@@ -53,7 +53,7 @@ export class Links implements LinkOwner {
     private readonly faults: Faults,
     private readonly port: LinksPort,
   ) {
-    this.routes = new Routes(machine, faults.rules);
+    this.routes = new Routes(machine, faults.rules, faults.noteMet);
     faults.onChanged = () => this.routes.update();
   }
 
@@ -65,7 +65,10 @@ export class Links implements LinkOwner {
 
   /** Owns the frame. A flooded one has several deliveries, and is copied where their paths part. */
   carry(frame: Frame, deliveries: readonly Delivery[]): void {
-    for (const { origin, target, path } of deliveries) this.port.meter?.routed(origin, target, frame, path);
+    for (const { origin, target, path } of deliveries) {
+      this.port.meter?.routed(origin, target, frame, path);
+      this.routes.noteRouted(origin, target, frame);
+    }
     for (const segment of frame.segments > 1 ? splitTrain(frame, this.kernel.pool) : [frame]) {
       this.forward(segment, { deliveries, hops: 0, delayNs: 0 });
     }

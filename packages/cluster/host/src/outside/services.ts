@@ -114,7 +114,7 @@ export class OutsideServices implements GatewayPort {
       const { id, effect, chancePpm } = rule;
       if (effect.kind !== 'outside' || !['', service].includes(effect.service) || !applies(effect.failure)) continue;
       if (chancePpm < PPM && !this.machine.random(`fault/${id}`).chance(chancePpm, PPM)) continue;
-      this.faults.countDown(rule);
+      this.faults.struck(rule);
       return { ...effect, rule: id };
     }
     return undefined;

@@ -13,9 +13,8 @@ import { ETHERNET, type Frame, IPV4, IPV4_FRAGMENT, type Ipv4, PROTOCOL, checkIp
 import { HOST_NETNS } from '../drivers/bridge.js';
 import { made } from '../drivers/links.js';
 import { Fabric } from '../fabric.js';
-import type { MachineFaults } from '../fault/faults.js';
+import type { Faults, MachineFaults } from '../fault/faults.js';
 import type { FaultRule } from '../fault/rule.js';
-import type { FaultRules } from '../fault/tables.js';
 import { currentSites } from './current.js';
 import { type RoutedSite, SITE_CHAIN_PREFIX, SITE_HOOKS, type SiteRule, siteRules } from './rules.js';
 
@@ -36,7 +35,7 @@ export class SiteGateways implements MachineFaults {
   constructor(
     private readonly lab: LabSpec,
     private readonly kernel: Kernel,
-    private readonly faults: FaultRules,
+    private readonly faults: Faults,
     private readonly outside: Ipv4,
   ) {
     this.declared = lab.underlay.sites?.filter(isGuardedSite) ?? [];
@@ -101,12 +100,14 @@ export class SiteGateways implements MachineFaults {
   changed(): void {
     const now = this.current();
     const moved = this.sites.filter(({ nat }, place) => nat?.address !== now[place]!.nat?.address);
-    for (const site of moved) this.forget(site);
+    for (const site of moved) if (this.forget(site)) this.noteAddressMet(site);
     if (moved.length > 0) this.write();
   }
 
-  began({ effect }: FaultRule): void {
-    for (const site of this.sites) if (effect.kind === 'nat-flush' && effect.site === site.name) this.forget(site);
+  began({ id, effect }: FaultRule): void {
+    for (const site of this.sites) {
+      if (effect.kind === 'nat-flush' && effect.site === site.name && this.forget(site)) this.faults.noteMet(id);
+    }
   }
 
   ended(): void {}
@@ -115,13 +116,27 @@ export class SiteGateways implements MachineFaults {
     return this.kernel.stack(HOST_NETNS)!.filter!;
   }
 
-  private forget(site: SiteSpec): void {
-    this.kernel.forgetFlows(HOST_NETNS, (flow) => crossesNat(flow, site));
+  /** False if the site's NAT had no flow. */
+  private forget(site: SiteSpec): boolean {
+    let hadFlows = false;
+    this.kernel.forgetFlows(HOST_NETNS, (flow) => {
+      const crosses = crossesNat(flow, site);
+      hadFlows ||= crosses;
+      return crosses;
+    });
+    return hadFlows;
+  }
+
+  /** A flow has met the address that the latest rule gave to the site's NAT. */
+  private noteAddressMet({ name }: SiteSpec): void {
+    const rules = [...this.faults.rules.values()];
+    const latest = rules.filter(({ effect }) => effect.kind === 'nat-address' && effect.site === name).at(-1);
+    if (latest !== undefined) this.faults.noteMet(latest.id);
   }
 
   private current(): RoutedSite[] {
     const { ports, router } = Fabric.of(this.lab);
-    return currentSites(this.declared, this.faults.values()).map((site) => ({
+    return currentSites(this.declared, this.faults.rules.values()).map((site) => ({
       ...site,
       link: ports[router]!.find(({ segment }) => segment.site?.name === site.name)!.name,
     }));
@@ -130,7 +145,12 @@ export class SiteGateways implements MachineFaults {
   private configureConntrack(): void {
     const { flows } = this.filter;
     flows.isComplete = true;
+    // Conntrack asks once for each new flow.
     flows.idleLimitOf = (flow) => {
+      for (const site of this.sites) {
+        if (site.formerAddress === undefined) continue;
+        if (crossesNat(flow, site) || flow.original.target === site.formerAddress) this.noteAddressMet(site);
+      }
       const limits = this.sites.flatMap((site) => (crossesNat(flow, site) ? (site.nat!.idleNs ?? []) : []));
       return limits.length === 0 ? undefined : Math.min(...limits);
     };

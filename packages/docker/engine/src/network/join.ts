@@ -228,7 +228,7 @@ function ownAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, co
   // What the swarm gave to a task is nobody else's.
   const { task } = config;
   if (task !== undefined && task.address !== 0) return { address: task.address, prefix: task.prefix, ...NO_IPV6 };
-  if (core.port.isUsedUp?.(network.name) === true && config.ipv4Address === '') return noneLeft(network);
+  if (config.ipv4Address === '' && core.port.isUsedUp?.(network.name) === true) return noneLeft(network);
   if (network.driver === 'overlay' || isPluginDriver(network.driver)) return undefined;
   const reservation = reservationOf(core, row);
   const wanted = reservation === undefined ? config : { ...config,

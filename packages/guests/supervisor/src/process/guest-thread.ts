@@ -268,6 +268,7 @@ export class GuestThread implements Thread {
     const { process } = this;
     const [ns, address] = [this.stalls.begin(process.sys.longestStallNs), this.registers.get(REGISTER.PC)];
     process.log.call(this, STOP.stall, address);
+    process.sys.threadStalled();
     this.stalling = this.fallBehind('stall', ns);
     if (!this.isObserved) return;
     this.report(

@@ -44,8 +44,8 @@ export interface NamespaceStack extends Stack {
   hasPort(protocol: 'tcp' | 'udp' | 'icmp', port: number): boolean;
   listeners(): ListeningSocket[];
   diagnoseTcp(): ReadonlyMap<number, TcpDiagnostics>;
-  /** Resets its open TCP connections with one of these ports at either end; all, if there are none. */
-  resetConnections(ports: readonly number[]): void;
+  /** Resets its open TCP connections with one of these ports at either end; all, if there are none. Counts them. */
+  resetConnections(ports: readonly number[]): number;
   /** Rules of this namespace were written or deleted. */
   rulesChanged(): void;
   /** Virtual services of this namespace, and what they gave to whom. */
@@ -100,8 +100,8 @@ class Ipv4Stack implements NamespaceStack {
     return this.protocols === undefined ? new Map() : diagnoseTcp(this.protocols.tcp);
   }
 
-  resetConnections(ports: readonly number[]): void {
-    this.protocols?.tcp.resetConnections(ports);
+  resetConnections(ports: readonly number[]): number {
+    return this.protocols?.tcp.resetConnections(ports) ?? 0;
   }
 
   receive(device: Device, frame: Frame): void {

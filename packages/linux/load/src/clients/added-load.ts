@@ -15,7 +15,7 @@ export interface Work {
   readonly tasks: readonly Task[];
   /** Called once for each surge. The result makes one of its clients. */
   clientsOf(surge: Surge): (client: number, draws: RandomStream) => Turn;
-  readersOf?(fault: Subscribers, isInForce: () => boolean, seed: number): Task[];
+  readersOf?(fault: Subscribers, isInForce: () => boolean, seed: number, noteMet: () => void): Task[];
 }
 
 /** An added client waits so long after an error, or a stopped server would use up the surge at once. */
@@ -31,7 +31,7 @@ export function* runWork(
   const endsAt = runtime.now() + plan.forNs + pausedNs(plan.pause);
   const maintenance = plan.maintenance && new Maintenance(plan, recorder.newClient(), endsAt);
 
-  const tasksOf = (surge: Surge, isInForce: () => boolean, seed: number): Task[] => {
+  const tasksOf = (surge: Surge, isInForce: () => boolean, seed: number, noteMet: () => void): Task[] => {
     const newClient = work.clientsOf(surge);
     let left = surge.operations;
     recorder.hasSurged = true;
@@ -44,6 +44,7 @@ export function* runWork(
           const pauseNs = Math.min(restNs + drawPause(draws, surge.everyNs), endsAt - own.now());
           yield* own.sleep(Math.max(MICROSECOND, pauseNs));
           if (own.now() >= endsAt || !isInForce() || recorder.isHalfFull || left-- <= 0) return;
+          noteMet();
           const { outcome, reason } = yield* takeTurn(own);
           restNs = outcome === 'ok' || reason === DECLINED ? 0 : BACK_OFF_NS;
         }
@@ -52,14 +53,14 @@ export function* runWork(
   };
 
   const tasks: readonly Task[] = maintenance ? [...work.tasks, (own) => maintenance.run(own)] : work.tasks;
-  const ended = yield* runtime.together(tasks, (load, isInForce, seed) => {
-    if (load.kind === 'surge') return tasksOf(load, isInForce, seed);
+  const ended = yield* runtime.together(tasks, (load, isInForce, seed, noteMet) => {
+    if (load.kind === 'surge') return tasksOf(load, isInForce, seed, noteMet);
     if (load.kind === 'subscribe') {
       if (work.readersOf === undefined) runtime.caveat('no-effect', `workload ${plan.name} has no subscriptions`);
-      return work.readersOf?.(load, isInForce, seed) ?? [];
+      return work.readersOf?.(load, isInForce, seed, noteMet) ?? [];
     }
     if (maintenance === undefined) runtime.caveat('no-effect', `workload ${plan.name} lists no maintenance`);
-    maintenance?.hasten(load, isInForce, seed);
+    maintenance?.hasten(load, isInForce, seed, noteMet);
     return [];
   });
   if (ended !== undefined) return { kind: 'a client was ended', detail: ended };

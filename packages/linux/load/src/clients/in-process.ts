@@ -129,8 +129,8 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
       const children = tasks.map(start);
       const unfollow =
         tasksOfLoad
-        && sys.net.workloads?.followLoad(plan.name, (load, isInForce) => {
-          for (const task of tasksOfLoad(load, isInForce, sys.draws.word())) {
+        && sys.net.workloads?.followLoad(plan.name, (load, isInForce, noteMet) => {
+          for (const task of tasksOfLoad(load, isInForce, sys.draws.word(), noteMet)) {
             if (sys.canFork) children.push(start(task));
           }
         });

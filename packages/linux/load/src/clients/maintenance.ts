@@ -19,6 +19,7 @@ export class Maintenance {
   private readonly operations: readonly OperationPlan[];
   /** The next pause under the fault `maintain`; undefined once that is over. */
   private hastenedPause: () => number | undefined = () => undefined;
+  private noteHastened: () => void = () => undefined;
   /** By the index of each operation that has never succeeded: why not. */
   private readonly failures: Map<number, string>;
   private lastSession = '';
@@ -32,7 +33,8 @@ export class Maintenance {
     this.failures = new Map(this.operations.map((_, index) => [index, 'its turn never came']));
   }
 
-  hasten({ everyNs, operations }: LoadPace, isInForce: () => boolean, seed: number): void {
+  hasten({ everyNs, operations }: LoadPace, isInForce: () => boolean, seed: number, noteMet: () => void): void {
+    this.noteHastened = noteMet;
     const draws = new RandomStream(seed, MAINTENANCE);
     let left = operations;
     this.hastenedPause = () => (isInForce() && left-- > 0 ? drawPause(draws, everyNs) : undefined);
@@ -51,6 +53,7 @@ export class Maintenance {
     for (let pauseNs; pauseNs === undefined && runtime.now() < Math.min(usualAt, this.endsAt);) {
       pauseNs = this.hastenedPause();
       yield* runtime.sleep(Math.min(pauseNs ?? POLL_NS, usualAt - runtime.now()));
+      if (pauseNs !== undefined && runtime.now() < this.endsAt) this.noteHastened();
     }
     return runtime.now() < this.endsAt;
   }

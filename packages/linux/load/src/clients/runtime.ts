@@ -40,7 +40,12 @@ export function filledFor(call: Call, plan: ClientsPlan, text: string): string {
 export type Task = (own: ClientRuntime) => Operation<void>;
 
 /** The further tasks that a fault calls for. Their draws follow from `seed`. */
-export type TasksOfLoad = (load: AddedLoad, isInForce: () => boolean, seed: number) => readonly Task[];
+export type TasksOfLoad = (
+  load: AddedLoad,
+  isInForce: () => boolean,
+  seed: number,
+  noteMet: () => void,
+) => readonly Task[];
 
 export interface ClientRuntime {
   /** The clock of timers, which a fault may make wrong. */

@@ -33,6 +33,8 @@ export interface ProcessControl extends Sys, Omit<PidEntry, 'onEnd'> {
   readonly cpuPayer: CpuSink | undefined;
   /** 0 unless a fault stalls single threads of its container. */
   readonly longestStallNs: number;
+  /** That fault has stalled one of its threads. */
+  threadStalled(): void;
   /** Defined while somebody observes the computing that takes no time. */
   freeCpuSink(isBuiltIn?: boolean): CpuSink | undefined;
   /** Whether it began with this signal ignored. */

@@ -18,6 +18,7 @@ export const CLOCK_EFFECTS: Declarations<ClockEffect> = {
     words: ({ ratePpm }) => `clock at ${percent(ratePpm)}`,
     size: ({ ratePpm }) => percent(ratePpm),
     written: ({ ratePpm }) => ({ clock: percent(ratePpm) }),
+    isHostWide: ({ ratePpm }) => ratePpm !== 1_000_000,
     isBearable: true,
     canSilence: true,
   },
@@ -29,6 +30,7 @@ export const CLOCK_EFFECTS: Declarations<ClockEffect> = {
       stepWallClock(machine, stepNs);
       return () => stepWallClock(machine, -stepNs);
     },
+    isHostWide: ({ stepNs }) => stepNs !== 0,
     isBearable: true,
     canSilence: true,
   },
@@ -50,6 +52,7 @@ export const CLOCK_EFFECTS: Declarations<ClockEffect> = {
         if (isWrong) stepWallClock(machine, -stepNs);
       };
     },
+    isHostWide: true,
     isBearable: true,
     canSilence: true,
   },

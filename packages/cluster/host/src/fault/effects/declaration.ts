@@ -31,11 +31,13 @@ export interface Declaration<Effect> {
   readonly isBearable?: Trait<Effect>;
   /** It can keep a host's gossip from arriving, and so explains why the host is suspected. */
   readonly canSilence?: Trait<Effect>;
+  /** It acts on a whole host, and counts as met if a container runs there. */
+  readonly isHostWide?: Trait<Effect>;
   /** Of two equal packets that it strikes, one may still arrive. */
   readonly sparesSome?: Trait<Effect>;
 }
 
-export type TraitName = 'isLostInCopy' | 'isMomentary' | 'isBearable' | 'canSilence' | 'sparesSome';
+export type TraitName = 'isLostInCopy' | 'isMomentary' | 'isBearable' | 'canSilence' | 'isHostWide' | 'sparesSome';
 
 /** One declaration for each kind of a union. */
 export type Declarations<Effect extends { readonly kind: string }> = {
@@ -49,7 +51,7 @@ export interface FaultSite {
   readonly host: HostNode;
   /** The rule's own random stream. */
   draws(): RandomStream;
-  /** Records what the rule has done, such as the file that it has chosen. */
+  /** Records what the rule has done, such as the file that it has chosen. The rule then counts as met. */
   record(detail: string): void;
 }
 

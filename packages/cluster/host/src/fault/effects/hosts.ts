@@ -36,12 +36,19 @@ export const HOST_EFFECTS: Declarations<HostEffect> = {
   'power-loss': {
     words: ({ unsynced }) => `no power${unsynced === undefined ? '' : `, unsynced writes ${unsynced}`}`,
     written: ({ unsynced, restore }, rule) => ({ ...withHosts('power-loss', rule, restore), unsynced }),
+    isHostWide: true,
     canSilence: true,
   },
-  'pause': { words: () => 'paused', written: (_, rule) => withHosts('pause', rule), canSilence: true },
+  'pause': {
+    words: () => 'paused',
+    written: (_, rule) => withHosts('pause', rule),
+    isHostWide: true,
+    canSilence: true,
+  },
   'engine-killed': {
     words: () => 'engine killed',
     written: ({ restore }, rule) => withHosts('kill-engine', rule, restore),
+    isHostWide: true,
     canSilence: true,
   },
   'link-down': {
@@ -54,6 +61,7 @@ export const HOST_EFFECTS: Declarations<HostEffect> = {
     words: ({ rows }) => `at most ${rows} neighbours`,
     size: ({ rows }) => String(rows),
     written: ({ rows }) => ({ neighbours: rows }),
+    isHostWide: true,
   },
   'ports-taken': { words: () => 'no free port', written: () => ({ exhaust: 'ports' }), isLostInCopy: true },
   'addresses-taken': {

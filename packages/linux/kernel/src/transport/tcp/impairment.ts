@@ -25,6 +25,8 @@ export interface Impairment {
   readonly joinNs: number;
   readonly cutIn: Cut | undefined;
   readonly cutOut: Cut | undefined;
+  /** `sliceBytes` or `joinNs`, with this amount, has kept unread data from the program. */
+  struck(action: 'slice' | 'join', amount: number): void;
 }
 
 /** A kernel has one only while a fault or an observer needs it. */
@@ -100,11 +102,14 @@ export class ImpairedStream {
       receiveRing: { length },
       state,
     } = this.connection;
-    const { sliceBytes = Infinity, joinNs = 0 } = this.impairment ?? {};
+    const { impairment } = this;
+    const { sliceBytes = Infinity, joinNs = 0 } = impairment ?? {};
+    if (length > sliceBytes) impairment!.struck('slice', sliceBytes);
     // A closed socket is always ready, so its reader could not wait for the rest.
     if ((sliceBytes === Infinity && joinNs === 0) || state.name === 'CLOSED') return Math.min(length, sliceBytes);
     if (this.shownBytes === 0 && length > 0 && !this.isRevealDue) {
       this.isRevealDue = true;
+      if (joinNs > 0) impairment!.struck('join', joinNs);
       this.later(Math.max(joinNs, SLICE_GAP_NS), () => this.reveal());
     }
     return Math.min(this.shownBytes, length, sliceBytes);

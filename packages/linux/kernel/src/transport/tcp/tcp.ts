@@ -281,11 +281,15 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     if (connection.state.name === 'SYN-SENT' && error.unreachable !== undefined) connection.end(error.unreachable);
   }
 
-  resetConnections(ports: readonly number[]): void {
+  resetConnections(ports: readonly number[]): number {
+    let count = 0;
     for (const held of this.connections.all()) {
       const isMeant = ports.length === 0 || ports.includes(held.localPort) || ports.includes(held.remotePort);
-      if (isMeant && held instanceof Connection && !held.state.name.startsWith('SYN')) resetBothEnds(held);
+      if (!isMeant || !(held instanceof Connection) || held.state.name.startsWith('SYN')) continue;
+      resetBothEnds(held);
+      count++;
     }
+    return count;
   }
 
   /** Those that began at `listener` and have not finished their handshake. */

@@ -62,15 +62,22 @@ export class FeedClients implements Workers {
         (own) => this.trim(own),
       ],
       clientsOf: () => (client, draws) => this.turnsOf(client, draws),
-      readersOf: (fault, isInForce, seed) => {
-        this.fault = () => (isInForce() ? fault : undefined);
+      readersOf: (fault, isInForce, seed, noteMet) => {
+        const changesRates =
+          (fault.deletesPpm !== undefined && feed.operationOf('delete') !== undefined)
+          || (fault.trimEveryNs !== undefined && feed.operationOf('trim') !== undefined);
+        this.fault = () => {
+          if (!isInForce()) return undefined;
+          if (changesRates) noteMet();
+          return fault;
+        };
         for (const [type, rate] of [
           ['delete', fault.deletesPpm],
           ['trim', fault.trimEveryNs],
         ] as const) {
           if (rate && !feed.operationOf(type)) runtime.caveat('no-effect', `workload ${plan.name} has no ${type}`);
         }
-        return this.addReaders(fault.readers as readonly Habit[], seed, isInForce);
+        return this.addReaders(fault.readers as readonly Habit[], seed, isInForce, noteMet);
       },
     });
   }
@@ -85,7 +92,12 @@ export class FeedClients implements Workers {
     return { kind: 'nothing succeeded', detail: `no publish was acknowledged; the last: ${reason!}` };
   }
 
-  private addReaders(habits: readonly Habit[], seed: number, isWanted?: () => boolean): Task[] {
+  private addReaders(
+    habits: readonly Habit[],
+    seed: number,
+    isWanted?: () => boolean,
+    onSubscribe?: () => void,
+  ): Task[] {
     const { feed, plan, readers } = this;
     return habits.flatMap((habit) => {
       if (plan.feed!.traits.cursor && choosesPosition(habit)) {
@@ -100,7 +112,8 @@ export class FeedClients implements Workers {
       return Array.from({ length: count }, (): Task => {
         const reader = new Reader(feed, this.recorder.newClient(), habit, readers.length);
         readers.push(reader);
-        return (own) => reader.run(own, new RandomStream(seed, `reader/${reader.number}`), this.endsAt, isWanted);
+        return (own) =>
+          reader.run(own, new RandomStream(seed, `reader/${reader.number}`), this.endsAt, isWanted, onSubscribe);
       });
     });
   }

@@ -33,10 +33,17 @@ export class Reader {
   }
 
   /** Listens for one `timeout` beyond the publishers' end, since their last events are still under way. */
-  *run(runtime: ClientRuntime, draws: RandomStream, endsAt: SimTime, isWanted = () => true): Operation<void> {
+  *run(
+    runtime: ClientRuntime,
+    draws: RandomStream,
+    endsAt: SimTime,
+    isWanted = () => true,
+    onSubscribe?: () => void,
+  ): Operation<void> {
     const { habit } = this;
     const { recorder, plan } = this.feed;
     while (runtime.now() < endsAt && isWanted() && !recorder.isFull) {
+      onSubscribe?.();
       if (habit === 'oldest' && !recorder.isHalfFull) this.cursor = this.firstCursor();
       const isRestless = habit === 'resume' || habit === 'oldest';
       const until = isRestless ? runtime.now() + drawPause(draws, VISIT_NS) : endsAt + plan.timeoutNs;
