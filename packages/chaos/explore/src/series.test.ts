@@ -2,7 +2,6 @@ import { ScenarioText, readBudget, scenarioOf, scheduleStepOf } from '@netreel/s
 import { clusterOf, repairs } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
 import { type Verdict, runJob } from '@netreel/trials';
-import { momentOf } from '@netreel/world';
 import { SearchedScenario } from './searched-scenario.js';
 import { Series, SeriesLength } from './series.js';
 

@@ -2,7 +2,6 @@ import { ScenarioText, readBudget, scheduleStepOf } from '@netreel/scenario';
 import { type Budget, PROGRAM_PATTERNS, aimOf, endOf, scheduleOf } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
 import { MomentSample } from '@netreel/trials';
-import { momentOf } from '@netreel/world';
 import { aimed } from './aimed.js';
 import { outcomeOf } from './testing.js';
 
