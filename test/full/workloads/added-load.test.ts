@@ -49,7 +49,7 @@ describe('a surge', () => {
     const steps = [...setUp(true), { workload: { name: 'items', for: '2s', settle: '0s', recover: '1s', ...list } }];
     expect(await verdictOfScenario(steps)).toBe(PASSES);
     expect(await verdictOfScenario([...steps, { fault: { surge: 'items', operations: 100 } }])).toMatch(
-      /^undecided: after a surge, no read returned more than 40 values/,
+      /^\? undecided: after a surge, no read returned more than 40 values/,
     );
   });
 });

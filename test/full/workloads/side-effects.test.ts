@@ -7,7 +7,7 @@ import { readScenario } from '@netreel/scenario';
 const HEALTH = "--health-cmd 'redis-cli ping' --health-interval 100ms";
 const SET = { add: 'redis-cli -h db sadd s $value', read: 'redis-cli -h db smembers s' };
 
-async function workloadAfter(steps, keys = {}) {
+async function workloadAfter(steps, keys = {}, before = []) {
   const text = JSON.stringify({
     hosts: 4,
     files: { '/conf/a': 'text' },
@@ -16,13 +16,14 @@ async function workloadAfter(steps, keys = {}) {
       { host1: 'docker run -d --name db --network net -v data:/data -v /conf:/conf redis:7' },
       { host2: 'docker run -dit --name box --network net redis:7 sh' },
       { host3: 'docker run -d --name other redis:7' },
+      ...before,
       { workload: { name: 'w', from: 'box', for: '1s', settle: '0s', recover: '1s', ...SET, ...keys } },
       ...steps,
     ],
   });
   const { results } = await runEmbedded(readScenario('lab.yaml', text), 'run', undefined, () => undefined);
   expect(results.flatMap(({ complaints }) => complaints)).toEqual([]);
-  return results.find(({ index }) => index === 4)!;
+  return results.find(({ index }) => index === 4 + before.length)!;
 }
 
 it.each([
@@ -66,6 +67,11 @@ it.each([
   const { sideEffects } = await workloadAfter([{ wait: '2s' }, step]);
   const described = sideEffects!.map(({ kind, step: by }) => (by === undefined ? kind : `${kind} by ${by}`));
   expect([...new Set(described)]).toEqual(expected);
+});
+
+it('a fault that is in force on another host disturbs no later workload', async () => {
+  const { sideEffects } = await workloadAfter([], {}, [{ fault: { freeze: 'other' } }]);
+  expect(sideEffects).toEqual([]);
 });
 
 it('a cut spares the targets on other hosts', async () => {

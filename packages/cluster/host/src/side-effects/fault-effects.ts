@@ -26,9 +26,11 @@ export class FaultEffects {
     private readonly machine: Machine,
     private readonly rules: FaultRules,
     private readonly emit: (effect: SideEffect) => void,
+    hasContainer: (reference: string) => boolean,
   ) {
     for (const rule of rules.values()) {
-      if (isFrom(rule, machine.name) && !hasTrait(rule, 'isMomentary')) this.noteMachineFault(rule);
+      const isHere = targetsOf(rule).every(({ kind, name }) => kind !== 'container' || hasContainer(name));
+      if (isHere && isFrom(rule, machine.name) && !hasTrait(rule, 'isMomentary')) this.noteMachineFault(rule);
     }
   }
 

@@ -7,6 +7,7 @@ import type { KernelEvent } from '@netreel/kernel';
 import type { ProcessIo, TracingPort } from '@netreel/process';
 import { type AnyRecord, type Machine, type SimTime, isRecord, isRecordIn, recordOf } from '@netreel/sim';
 import type { FaultRules } from '../fault/tables.js';
+import { containersEvenIfStopped } from '../fault/named.js';
 import { hostEvents, hostInputs } from '../records.js';
 import { CommandTracer } from './command-tracer.js';
 import { FaultEffects } from './fault-effects.js';
@@ -84,7 +85,9 @@ export class SideEffectRecorder implements TracingPort {
 
   private begin(targets: readonly string[], { engine, faults }: NodeTables): void {
     this.servers ??= new Servers(engine);
-    this.faults ??= new FaultEffects(this.machine, faults, this.emit);
+    const hasContainer = (name: string): boolean =>
+      engine !== undefined && containersEvenIfStopped(engine, name).length > 0;
+    this.faults ??= new FaultEffects(this.machine, faults, this.emit, hasContainer);
     this.machine.onEvent = (event) => this.see(event);
     for (const row of engine?.containers.values() ?? []) if (isRunning(row)) this.addServer(row.id);
     const { name, address } = this.machine.lab.nodes[this.machine.index]!;

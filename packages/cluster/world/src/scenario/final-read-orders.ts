@@ -164,10 +164,11 @@ export class FinalReadOrders {
     return this.all.filter((each) => isWaiting(each) && workEndOf(each) <= at);
   }
 
-  /** The final reads follow the last step anyway. */
+  /** The final reads follow the last step anyway. No read follows a fault, so a command's read precedes its faults. */
   private needsReads({ next }: Gap): boolean {
     const { steps } = this.scenario;
-    return next < steps.length && [next - 1, next].some((index) => steps[index]?.kind === 'command');
+    const nextLasting = steps.slice(next).find(({ kind }) => kind === 'command' || kind === 'wait' || kind === 'check');
+    return next < steps.length && [steps[next - 1], nextLasting].some((step) => step?.kind === 'command');
   }
 
   private finalAt(): SimTime {
