@@ -9,6 +9,7 @@ export const LAB_SETTINGS = [
   'instant-pulls',
   'calibrate-clients',
   'poisson-arrivals',
+  'reseed-clients',
 ] as const;
 
 export type LabSetting = (typeof LAB_SETTINGS)[number];

@@ -3,7 +3,15 @@
 
 import type { EngineTables } from '@netreel/engine';
 import type { LoadListener, ReadOrder, WorkloadLink } from '@netreel/process';
-import { type AnyRecord, type Machine, type RecordNamed, type SimTime, isRecord, recordOf } from '@netreel/sim';
+import {
+  type AnyRecord,
+  type Machine,
+  type RecordNamed,
+  type SimTime,
+  hasSetting,
+  isRecord,
+  recordOf,
+} from '@netreel/sim';
 import { gatewayOf } from './fabric.js';
 import { containersEvenIfStopped } from './fault/named.js';
 import type { FaultMetObserver, FaultRule } from './fault/rule.js';
@@ -39,6 +47,11 @@ export class NodeWorkloads implements WorkloadLink {
 
   faultEnds(): readonly SimTime[] {
     return [...this.faults.values()].map(({ until }) => until);
+  }
+
+  clientSeed(): number {
+    const { lab, seed } = this.machine;
+    return hasSetting(lab, 'reseed-clients') ? seed : lab.seed;
   }
 
   isDeferred(workload: string): boolean {

@@ -8,7 +8,7 @@ import { CutOffs, labGuests } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
 import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
-import { type LabSpec, assertionEvents, isRecord } from '@netreel/sim';
+import { type LabSpec, assertionEvents, hasSetting, isRecord } from '@netreel/sim';
 import { AssertionCheck, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, World } from '@netreel/world';
 import { HostSockets } from './host-sockets.js';
@@ -133,6 +133,11 @@ export class Driver {
   recheck(): void {
     this.operator.finishDue();
     this.loop?.wake();
+  }
+
+  /** The seed that clients in the test follow. A search changes it on all nodes at once. */
+  get clientSeed(): number {
+    return hasSetting(this.lab, 'reseed-clients') ? this.world.machines[0]!.seed : this.lab.seed;
   }
 
   get failedAssertions(): readonly Judgement[] {

@@ -24,7 +24,7 @@ const SECOND: Defaults = {
 };
 const THIRD: Defaults = { ...SECOND, drill: 'deep', lab: [...SECOND.lab, 'ext4-journal'] };
 const FOURTH: Defaults = { ...THIRD, lab: [...THIRD.lab, 'calibrate-clients', 'poisson-arrivals'] };
-const FIFTH: Defaults = { ...FOURTH, failsUndecided: true };
+const FIFTH: Defaults = { ...FOURTH, failsUndecided: true, lab: [...FOURTH.lab, 'reseed-clients'] };
 
 /** A released generation never changes. A new default needs a new one. */
 const GENERATIONS: Readonly<Record<number, Defaults>> = { 1: FIRST, 2: SECOND, 3: THIRD, 4: FOURTH, 5: FIFTH };
@@ -42,6 +42,7 @@ export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
   'instant-pulls': 'The pull of an image takes no time',
   'calibrate-clients': 'A checked workload first makes a few changes and reads them back, and faults wait for that',
   'poisson-arrivals': 'A workload that a measure reads sends its requests at random moments, not evenly',
+  'reseed-clients': 'The clients of a checked workload follow a seed that is set while they work',
 };
 
 const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, {

@@ -3,7 +3,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type ClientHistory, encodeHistory } from '@netreel/checkers';
 import { EXIT, UserError } from '@netreel/errors';
-import { type ClientRuntime, type ClientsPlan, type Reply, finalReadsNsOf, runClients } from '@netreel/load';
+import { type ClientRuntime, type ClientsPlan, type Reply, finalReadsNsOf, runClients, streamsOf } from '@netreel/load';
 import { NEVER, type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import { readClientHistory } from '@netreel/views';
@@ -133,13 +133,14 @@ export class ClientsInTest extends Clients {
     const { plan, lab } = this;
     this.announce();
     const seed = new RandomStream(lab.seed, `workload/${plan.name}/${lab.driver.operator.until}`).word();
+    const streams = streamsOf(seed, () => lab.driver.clientSeed, lab.seed);
     await new Promise<void>((resolve, reject) => {
       const ended = (history: ClientHistory): void => {
         this.output = history;
         lab.driver.recheck();
         resolve();
       };
-      startOperation(runClients(this.runtime(resolve), plan, seed), ended, reject);
+      startOperation(runClients(this.runtime(resolve), plan, streams), ended, reject);
     });
     await this.lastTimer;
   }

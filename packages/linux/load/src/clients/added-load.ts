@@ -2,11 +2,12 @@
 
 import { type ClientOperation, DECLINED, type Unfinished } from '@netreel/checkers';
 import type { Subscribers, Surge } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, RandomStream, formatTime, pausedNs } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation, type RandomStream, formatTime, pausedNs } from '@netreel/sim';
 import { Maintenance, drawPause } from './maintenance.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime, Task } from './runtime.js';
+import type { Streams } from './streams.js';
 
 /** Carries out the next operation of one client. */
 export type Turn = (runtime: ClientRuntime) => Operation<ClientOperation>;
@@ -15,7 +16,7 @@ export interface Work {
   readonly tasks: readonly Task[];
   /** Called once for each surge. The result makes one of its clients. */
   clientsOf(surge: Surge): (client: number, draws: RandomStream) => Turn;
-  readersOf?(fault: Subscribers, isInForce: () => boolean, seed: number, noteMet: () => void): Task[];
+  readersOf?(fault: Subscribers, isInForce: () => boolean, streams: Streams, noteMet: () => void): Task[];
 }
 
 /** An added client waits so long after an error, or a stopped server would use up the surge at once. */
@@ -31,13 +32,13 @@ export function* runWork(
   const endsAt = runtime.now() + plan.forNs + pausedNs(plan.pause);
   const maintenance = plan.maintenance && new Maintenance(plan, recorder.newClient(), endsAt);
 
-  const tasksOf = (surge: Surge, isInForce: () => boolean, seed: number, noteMet: () => void): Task[] => {
+  const tasksOf = (surge: Surge, isInForce: () => boolean, streams: Streams, noteMet: () => void): Task[] => {
     const newClient = work.clientsOf(surge);
     let left = surge.operations;
     recorder.hasSurged = true;
     return Array.from({ length: surge.clients }, () => {
       const client = recorder.newClient();
-      const draws = new RandomStream(seed, `client/${client}`);
+      const draws = streams(`client/${client}`);
       const takeTurn = newClient(client, draws);
       return function* (own) {
         for (let restNs = 0; ;) {
@@ -53,14 +54,14 @@ export function* runWork(
   };
 
   const tasks: readonly Task[] = maintenance ? [...work.tasks, (own) => maintenance.run(own)] : work.tasks;
-  const ended = yield* runtime.together(tasks, (load, isInForce, seed, noteMet) => {
-    if (load.kind === 'surge') return tasksOf(load, isInForce, seed, noteMet);
+  const ended = yield* runtime.together(tasks, (load, isInForce, streams, noteMet) => {
+    if (load.kind === 'surge') return tasksOf(load, isInForce, streams, noteMet);
     if (load.kind === 'subscribe') {
       if (work.readersOf === undefined) runtime.caveat('no-effect', `workload ${plan.name} has no subscriptions`);
-      return work.readersOf?.(load, isInForce, seed, noteMet) ?? [];
+      return work.readersOf?.(load, isInForce, streams, noteMet) ?? [];
     }
     if (maintenance === undefined) runtime.caveat('no-effect', `workload ${plan.name} lists no maintenance`);
-    maintenance?.hasten(load, isInForce, seed, noteMet);
+    maintenance?.hasten(load, isInForce, streams, noteMet);
     return [];
   });
   if (ended !== undefined) return { kind: 'a client was ended', detail: ended };

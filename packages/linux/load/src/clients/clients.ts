@@ -1,6 +1,6 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
-import { MICROSECOND, type Operation, RandomStream, type SimTime, pausedNs } from '@netreel/sim';
+import { MICROSECOND, type Operation, type RandomStream, type SimTime, pausedNs } from '@netreel/sim';
 import { type Turn, runWork } from './added-load.js';
 import { Audit, RETRY_NS } from './audit.js';
 import { calibrate } from './calibration.js';
@@ -23,20 +23,21 @@ import {
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
+import type { Streams } from './streams.js';
 import { FeedClients } from './subscriptions/feed-clients.js';
 
 /** In a burst all clients begin within this time, so that even fast operations overlap. */
 const BURST_NS = 200 * MICROSECOND;
 
-/** Runs the workload and returns its history. Its draws follow from `seed`. */
+/** Runs the workload and returns its history. */
 export function runClients(
   runtime: ClientRuntime,
   plan: ClientsPlan,
-  seed: number,
+  streams: Streams,
   recorder = new Recorder(plan),
 ): Operation<ClientHistory> {
   const Kind = plan.group ? GroupClients : plan.feed ? FeedClients : Clients;
-  return runToEnd(runtime, new Kind(runtime, plan, recorder, seed), recorder, plan);
+  return runToEnd(runtime, new Kind(runtime, plan, recorder, streams), recorder, plan);
 }
 
 class Clients implements Workers {
@@ -55,14 +56,14 @@ class Clients implements Workers {
     private readonly runtime: ClientRuntime,
     private readonly plan: ClientsPlan,
     private readonly recorder: Recorder,
-    private readonly seed: number,
+    private readonly streams: Streams,
   ) {
     this.generator = new OperationGenerator(plan);
     this.drawn = plan.operations.filter(({ weight }) => weight > 0);
     this.withTarget = new Set(
       plan.operations.filter((each) => usesPlaceholder(each, 'target')).map(({ type }) => type),
     );
-    this.rounds = new RandomStream(this.seed, 'rounds');
+    this.rounds = this.streams('rounds');
     const read = plan.operations.find(({ type }) => type === 'read');
     const { changes } = DATA_TYPES[plan.data];
     const take = plan.operations.find(({ type }) => changes[type]?.takes);
@@ -101,7 +102,7 @@ class Clients implements Workers {
       plan: { roundNs, forNs, keys, pause, holdNs = 0 },
       rounds,
     } = this;
-    const draws = new RandomStream(this.seed, `client/${client}`);
+    const draws = this.streams(`client/${client}`);
     const choices = this.choicesOf(client);
     let key = 0;
     const takeTurn = this.turnsOf(client, draws, () => this.generator.draw(draws, choices, key));
@@ -180,7 +181,7 @@ class Clients implements Workers {
     const { runtime, plan, recorder } = this;
     const isChange = (operation: ClientOperation): boolean => changesOf(plan.data, operation).length > 0;
     if (recorder.operations.some((each) => each.outcome === 'ok' && !each.phase && isChange(each))) return undefined;
-    const draws = new RandomStream(this.seed, 'client/0');
+    const draws = this.streams('client/0');
     const changes = this.drawn.filter(({ type }) => leavesChange(DATA_TYPES[plan.data], type));
     const count = Math.max(1, plan.targets.length);
     for (let attempt = 0, until = runtime.now() + plan.recoverNs; ; attempt++) {

@@ -17,6 +17,7 @@ import { Recorder } from './recorder.js';
 import { type ClientRuntime, type ScenarioLink, type Task, filledFor } from './runtime.js';
 import { SessionPool } from './sessions/pool.js';
 import { TransactionClient } from './sessions/transaction.js';
+import { type Streams, streamsOf } from './streams.js';
 import { listenByCommand, listenByHttp, listenByPostgres } from './subscriptions/listen.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
@@ -43,10 +44,12 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
     scenario: scenarioLinkOf(sys, plan),
   };
   const history =
-    failure === undefined ? yield* runClients(runtime, plan, sys.draws.word(), recorder) : recorder.history(failure);
+    failure === undefined ? yield* runClients(runtime, plan, newStreams(sys), recorder) : recorder.history(failure);
   yield* pool.end();
   return history;
 }
+
+const newStreams = (sys: Sys): Streams => streamsOf(sys.draws.word(), () => sys.net.workloads?.clientSeed() ?? 0);
 
 function reportIgnored(sys: Sys, { name, operations, maintenance = [] }: ClientsPlan): void {
   const urls = [...operations, ...maintenance].map(({ transport }) =>
@@ -130,7 +133,7 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
       const unfollow =
         tasksOfLoad
         && sys.net.workloads?.followLoad(plan.name, (load, isInForce, noteMet) => {
-          for (const task of tasksOfLoad(load, isInForce, sys.draws.word(), noteMet)) {
+          for (const task of tasksOfLoad(load, isInForce, newStreams(sys), noteMet)) {
             if (sys.canFork) children.push(start(task));
           }
         });

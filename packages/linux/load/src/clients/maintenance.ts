@@ -1,10 +1,11 @@
 // The client that runs a workload's maintenance, such as checkpoints. Its operations are no part of the history.
 
 import type { LoadPace } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, RandomStream, SECOND, type SimTime } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation, type RandomStream, SECOND, type SimTime } from '@netreel/sim';
 import { completionOf } from './answer.js';
 import { type ClientsPlan, MAINTENANCE, type OperationPlan } from './plan.js';
 import type { ClientRuntime } from './runtime.js';
+import type { Streams } from './streams.js';
 
 /** A short workload has a shorter pause, so that each operation runs. */
 const USUAL_PAUSE_NS = SECOND;
@@ -33,9 +34,9 @@ export class Maintenance {
     this.failures = new Map(this.operations.map((_, index) => [index, 'its turn never came']));
   }
 
-  hasten({ everyNs, operations }: LoadPace, isInForce: () => boolean, seed: number, noteMet: () => void): void {
+  hasten({ everyNs, operations }: LoadPace, isInForce: () => boolean, streams: Streams, noteMet: () => void): void {
     this.noteHastened = noteMet;
-    const draws = new RandomStream(seed, MAINTENANCE);
+    const draws = streams(MAINTENANCE);
     let left = operations;
     this.hastenedPause = () => (isInForce() && left-- > 0 ? drawPause(draws, everyNs) : undefined);
   }

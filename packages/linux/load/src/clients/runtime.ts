@@ -6,6 +6,7 @@ import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
 import type { HistoryPart, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, fillPlaceholders } from './plan.js';
+import type { Streams } from './streams.js';
 import { FEED_PLACEHOLDERS, type Listener } from './subscriptions/plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */
@@ -39,11 +40,11 @@ export function filledFor(call: Call, plan: ClientsPlan, text: string): string {
 
 export type Task = (own: ClientRuntime) => Operation<void>;
 
-/** The further tasks that a fault calls for. Their draws follow from `seed`. */
+/** The further tasks that a fault calls for. */
 export type TasksOfLoad = (
   load: AddedLoad,
   isInForce: () => boolean,
-  seed: number,
+  streams: Streams,
   noteMet: () => void,
 ) => readonly Task[];
 

@@ -2,7 +2,7 @@
 
 import { type ClientHistory, type Habit, type Unfinished, choosesPosition } from '@netreel/checkers';
 import type { Subscribers } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, RandomStream, type SimTime, pausedNs } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation, type RandomStream, type SimTime, pausedNs } from '@netreel/sim';
 import { type Turn, runWork } from '../added-load.js';
 import { recordCalibration } from '../calibration.js';
 import type { LastReads, Workers } from '../ending.js';
@@ -10,6 +10,7 @@ import { drawPause } from '../maintenance.js';
 import type { ClientsPlan } from '../plan.js';
 import type { Recorder } from '../recorder.js';
 import type { ClientRuntime, Task } from '../runtime.js';
+import type { Streams } from '../streams.js';
 import { findOrigin, proveFeed } from './beginning.js';
 import { Feed } from './feed.js';
 import { FinalProbe } from './final-probe.js';
@@ -33,7 +34,7 @@ export class FeedClients implements Workers {
     private readonly runtime: ClientRuntime,
     private readonly plan: ClientsPlan,
     private readonly recorder: Recorder,
-    private readonly seed: number,
+    private readonly streams: Streams,
   ) {
     this.feed = new Feed(plan, recorder);
     const Ending = plan.feed!.traits.cursor ? FinalProbe : FinalReconnection;
@@ -58,11 +59,11 @@ export class FeedClients implements Workers {
             (own) =>
               this.publish(own, index + 1),
         ),
-        ...this.addReaders(plan.feed!.readers, this.seed),
+        ...this.addReaders(plan.feed!.readers, this.streams),
         (own) => this.trim(own),
       ],
       clientsOf: () => (client, draws) => this.turnsOf(client, draws),
-      readersOf: (fault, isInForce, seed, noteMet) => {
+      readersOf: (fault, isInForce, streams, noteMet) => {
         const changesRates =
           (fault.deletesPpm !== undefined && feed.operationOf('delete') !== undefined)
           || (fault.trimEveryNs !== undefined && feed.operationOf('trim') !== undefined);
@@ -77,7 +78,7 @@ export class FeedClients implements Workers {
         ] as const) {
           if (rate && !feed.operationOf(type)) runtime.caveat('no-effect', `workload ${plan.name} has no ${type}`);
         }
-        return this.addReaders(fault.readers as readonly Habit[], seed, isInForce, noteMet);
+        return this.addReaders(fault.readers as readonly Habit[], streams, isInForce, noteMet);
       },
     });
   }
@@ -94,7 +95,7 @@ export class FeedClients implements Workers {
 
   private addReaders(
     habits: readonly Habit[],
-    seed: number,
+    streams: Streams,
     isWanted?: () => boolean,
     onSubscribe?: () => void,
   ): Task[] {
@@ -112,8 +113,7 @@ export class FeedClients implements Workers {
       return Array.from({ length: count }, (): Task => {
         const reader = new Reader(feed, this.recorder.newClient(), habit, readers.length);
         readers.push(reader);
-        return (own) =>
-          reader.run(own, new RandomStream(seed, `reader/${reader.number}`), this.endsAt, isWanted, onSubscribe);
+        return (own) => reader.run(own, streams(`reader/${reader.number}`), this.endsAt, isWanted, onSubscribe);
       });
     });
   }
@@ -121,7 +121,7 @@ export class FeedClients implements Workers {
   /** One change at a random moment of each round, unless the previous one still waits. */
   private *publish(runtime: ClientRuntime, client: number): Operation<void> {
     const { roundNs, forNs, pause } = this.plan;
-    const draws = new RandomStream(this.seed, `client/${client}`);
+    const draws = this.streams(`client/${client}`);
     const takeTurn = this.turnsOf(client, draws);
     const beganAt = runtime.now();
     for (let round = 0; round * roundNs < forNs && !this.recorder.isFull; round++) {
@@ -145,7 +145,7 @@ export class FeedClients implements Workers {
   private *trim(runtime: ClientRuntime): Operation<void> {
     const { feed, plan } = this;
     if (feed.operationOf('trim') === undefined) return;
-    const draws = new RandomStream(this.seed, 'trim');
+    const draws = this.streams('trim');
     const client = { number: this.recorder.newClient(), targetIndex: 0 };
     for (let trimmed = feed.positions.length - 1; runtime.now() < this.endsAt; yield* runtime.sleep(TRIM_TICK_NS)) {
       const everyNs = this.fault()?.trimEveryNs ?? plan.feed!.trimEveryNs;
