@@ -42,6 +42,7 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   stall: '{ stall: web, for: 2s }',
   surge: '{ surge: writes, operations: 20, for: 1s }',
   maintain: '{ maintain: writes, operations: 5, for: 1s }',
+  reshape: '{ reshape: feed, size: 1000, trim-all: true, for: 1s }',
   subscribe: '{ subscribe: feed, readers: [slow, oldest], for: 1s }',
   'slow-start': '{ slow-start: web, by: 1s, restart: web, for: 3s }',
   'start-order': '{ start-order: [web, box], power-loss: hosts, for: 2s }',
@@ -101,6 +102,7 @@ steps:
   - workload: { name: feed, from: router, for: 2s, settle: 1s, subscriptions: { client: "redis://host1:7000" } }
   - wait: 1s
   - fault: ${SAMPLES.subscribe}
+  - fault: ${SAMPLES.reshape}
   - fault: ${SAMPLES.surge}
   - fault: ${SAMPLES.maintain}
   - fault: { pause: db:leader, for: 1s }
@@ -109,7 +111,7 @@ steps:
 
 const A_SCENARIO = 7;
 /** These need a workload, which the leader has, or a real image, which `examples/mixed` has. */
-const ELSEWHERE: readonly EffectName[] = ['surge', 'maintain', 'subscribe', 'stall'];
+const ELSEWHERE: readonly EffectName[] = ['surge', 'maintain', 'subscribe', 'reshape', 'stall'];
 const ON_LAN = EFFECTS.filter((kind) => !isOfNat(kind) && !ELSEWHERE.includes(kind));
 const groups = Array.from({ length: Math.ceil(ON_LAN.length / A_SCENARIO) }, (_, place) =>
   ON_LAN.slice(place * A_SCENARIO, (place + 1) * A_SCENARIO)).concat([EFFECTS.filter(isOfNat)]);

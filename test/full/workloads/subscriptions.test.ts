@@ -217,6 +217,33 @@ it(
   SLOW_MS,
 );
 
+itInRelease(
+  'pads the values of etcd, and cannot empty its feed',
+  async () => {
+    const allKeys = JSON.stringify({ key: 'AA==', range_end: 'AA==' });
+    const urls = '--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://host1:2379';
+    const steps = [
+      { host1: `docker run -d --name db -p 2379:2379 test/etcd etcd ${urls}` },
+      {
+        workload: {
+          name: 'feed',
+          from: 'router',
+          ...SHORT,
+          recover: '10s',
+          subscriptions: { client: 'etcd://host1', deletes: '0%' },
+        },
+      },
+      { fault: { 'reshape': 'feed', 'size': 6000, 'trim-all': true } },
+      { wait: '2s' },
+      { host1: `curl -s -d '${allKeys}' http://localhost:2379/v3/kv/range | grep -c ${'ICAg'.repeat(200)}` },
+    ];
+    const { stdout } = await call(['run', fileOf({ images: 'real', steps })], 'etcd');
+    expect(stdout).toMatch(/ignores trim-all of reshape: etcd keeps its newest revision/);
+    expect(stdout).toMatch(/✓ exactly-once of feed[^]* 0 failed/);
+  },
+  SLOW_MS,
+);
+
 for (const [image, scheme, options, test] of [
   ['nats', 'nats', '-js -sd /data', it],
   ['redis', 'redis', '--appendonly yes --appendfsync always', itInRelease],
@@ -236,6 +263,7 @@ for (const [image, scheme, options, test] of [
           },
         },
         { fault: { 'subscribe': 'feed', 'readers': ['slow', 'oldest'], 'trim-every': '200ms', 'for': '3s' } },
+        { fault: { 'reshape': 'feed', 'size': 5000, 'trim-all': true, 'for': '3s' } },
         { wait: '1s' },
         CRASH,
       ];

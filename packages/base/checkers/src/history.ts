@@ -143,6 +143,8 @@ export interface ClientHistory {
   readonly keys: readonly string[];
   /** A fault has added clients. */
   readonly hasSurged?: true;
+  /** A fault has changed the weights or the keys, so a key may have more values than the workload would give it. */
+  readonly wasReshaped?: true;
   readonly roundNs: number;
   readonly timeoutNs: number;
   /** How long a client trusts a lock, from the start of its acquire. */

@@ -11,11 +11,11 @@ import { type Doubt, type Verdict, failed, undecided } from './verdict.js';
 const DOES_NOT_WORK = 'the scenario does not work even alone';
 const DOUBTFUL = 'doubtful acknowledgement';
 
-const SHORT_READ: Doubt = {
-  reason: 'the read may have a limit that the values of the surge exceed',
-  remedy: 'remove the limit, or the surge',
+const doubtOfLimit = (fault: string): Doubt => ({
+  reason: `the read may have a limit that the values of the ${fault} exceed`,
+  remedy: `remove the limit, or the ${fault}`,
   isTolerated: false,
-};
+});
 const ODD_ANSWERS: Doubt = {
   reason: 'those answers may be errors',
   remedy: 'say by the key `ok` what a success looks like',
@@ -55,9 +55,10 @@ export function findSlip(
   }
   if (anomaly !== undefined && OWN_KINDS.includes(anomaly.kind))
     return failed(slipOf(anomaly.kind, anomaly.detail, exchanges));
-  // A read with a limit may suffice for the workload's own values, and not for those of a surge.
-  const paged = anomaly && history.hasSurged && pagedRead(history);
-  if (paged) return undecided(slipOf('undecided', `after a surge, ${paged}`, []), SHORT_READ);
+  // A read with a limit may suffice for the workload's own values, and not for those that a fault adds.
+  const fault = history.hasSurged ? 'surge' : history.wasReshaped && 'reshape';
+  const paged = anomaly && fault && pagedRead(history);
+  if (paged) return undecided(slipOf('undecided', `after a ${fault}, ${paged}`, []), doubtOfLimit(fault));
   const calm = history.operations.filter(({ end }) => isCalm({ from: 0, until: end }));
   const problem = anomaly === undefined ? unreadTransactions(history, calm) : misreading(history, calm, conditions);
   if (problem !== undefined) return failed(slipOf(DOES_NOT_WORK, problem, exchanges));

@@ -29,3 +29,4 @@ export type { FaultKind, FaultTraits, ScheduleStep, Trial, WrittenFault, Written
 export { sweepPlan } from './sweep.js';
 export { type Mix, drawVariations } from './variations.js';
 export { timeText, writtenSchedule, writtenStep } from './written.js';
+export { drawShape } from './shape.js';

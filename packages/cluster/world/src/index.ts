@@ -24,7 +24,7 @@ export { LiveOperator } from './live-operator.js';
 export type { Heard } from './live-operator.js';
 export { LeaderFaults, groupOfLeader, leaderName } from './scenario/leader-faults.js';
 export type { Group } from './scenario/spec.js';
-export type { LoadBounds } from './scenario/spec.js';
+export type { LoadBounds, ShapeBounds } from './scenario/spec.js';
 export { STEP_CALLS_FROM } from './operator.js';
 export { HostEngines } from './host-engines.js';
 export type { DeployedService, Deployment, ProjectSettings } from './scenario/deployment.js';

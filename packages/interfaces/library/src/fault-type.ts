@@ -87,6 +87,8 @@ export interface Fault {
   readonly surge?: string;
   /** Add readers to this workload with subscriptions, or change how often it deletes and trims. */
   readonly subscribe?: string;
+  /** Change how the clients of this checked workload draw their operations. */
+  readonly reshape?: string;
   /** Run the maintenance of this checked workload more often. */
   readonly maintain?: string;
   /** Break the external API in about, or all: hang, refuse, slow, lose-answer, or a status such as 503. */
@@ -124,7 +126,7 @@ export interface Fault {
   readonly bits?: number;
   /** With surge: number of added clients (default: 5). */
   readonly clients?: number;
-  /** With surge: use only so many of the workload's keys; transactions use so many new lists at a time. */
+  /** With surge or reshape: use only so many of the workload's keys; a surge's transactions use so many new lists. */
   readonly keys?: number;
   /** With subscribe: the habits of added readers (default: resume, if no rate is given). */
   readonly readers?:
@@ -138,6 +140,14 @@ export interface Fault {
   readonly deletes?: Share;
   /** With subscribe: the mean time between two trims, or never. */
   readonly 'trim-every'?: Duration | 'never';
+  /** With reshape: other weights by operation, such as { read: 0 }; transactions have read and append. */
+  readonly weights?: Readonly<Record<string, number>>;
+  /** With reshape: the bytes of padding in each value of a built-in client. */
+  readonly size?: number;
+  /** With reshape: the longest pause between two statements of a transaction, up to a tenth of the timeout. */
+  readonly 'statement-pause'?: Duration;
+  /** With reshape: each trim removes the feed's newest event too. */
+  readonly 'trim-all'?: boolean;
   /**
    * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s) or
    * outside: slow (2s); with stall, the longest (50ms).
@@ -227,6 +237,7 @@ export const DURATION_KEYS: ReadonlyMap<string, 'signed' | 'unsigned'> = new Map
   ['jitter', 'unsigned'],
   ['after', 'unsigned'],
   ['period', 'unsigned'],
+  ['statement-pause', 'unsigned'],
   ['by', 'unsigned'],
   ['every', 'unsigned'],
   ['for', 'unsigned'],

@@ -123,5 +123,5 @@ export { type CpuMeter, type CpuSink, KERNEL_NS } from './computing/cpu-meter.js
 export type { WorkloadLink } from './net-view.js';
 export { FIRST_INODE, tcpStateNumber } from './proc-net.js';
 export type { ThreadStalls } from './control-group.js';
-export type { AddedLoad, LoadListener, LoadPace, ReadOrder, Subscribers, Surge } from './net-view.js';
+export type { AddedLoad, LoadListener, LoadPace, ReadOrder, Reshape, Subscribers, Surge } from './net-view.js';
 export type { Action, Tracer, TracingPort } from './tracer.js';

@@ -133,8 +133,22 @@ export interface Subscribers {
   readonly trimEveryNs?: number;
 }
 
-/** What a fault adds to a checked workload. */
-export type AddedLoad = Surge | Subscribers | (LoadPace & { readonly kind: 'maintain' });
+/** How a workload's own clients draw their operations. What is absent stays as the workload has it. */
+export interface Reshape {
+  readonly kind: 'reshape';
+  /** By the type of operation, or of a transaction's statement. */
+  readonly weights?: Readonly<Record<string, number>>;
+  readonly keys?: number;
+  /** The padding of each value. */
+  readonly sizeBytes?: number;
+  /** The longest pause before each statement of a transaction. */
+  readonly statementPauseNs?: number;
+  /** Each trim removes the feed's newest event too. */
+  readonly trimsAll?: true;
+}
+
+/** What a fault adds to a checked workload, or changes in it. */
+export type AddedLoad = Surge | Subscribers | Reshape | (LoadPace & { readonly kind: 'maintain' });
 /** `noteMet` is to be called whenever the fault makes a client do something. */
 export type LoadListener = (load: AddedLoad, isInForce: () => boolean, noteMet: () => void) => void;
 

@@ -2,6 +2,7 @@
 coordinator: false
 hosts: 2
 images: any
+reseed-clients: true
 service-times: { web: { time: { exponential: 5ms } } }
 underlay:
   links: [{ between: [router, host1], latency: 3ms }, { between: [host1, host2], latency: 5ms, bandwidth: 300kbit, queue: fq_codel, loss: 1%, jitter: 2ms }]
@@ -11,6 +12,8 @@ steps:
   - host1: docker run -d --name db redis:7
   - workload: { name: orders, from: db, for: 200ms, clients: 1, settle: 1s, recover: 0s, calibrate: true, add: redis-cli sadd s $value, read: redis-cli smembers s }
   - workload: { name: feed, from: db, for: 300ms, clients: 1, settle: 0s, timeout: 100ms, subscriptions: { client: "redis://localhost", readers: slow } }
+  - fault: { reshape: feed, size: 600, trim-all: true, for: 500ms }
+  - seed: 5
   - workload: { name: news, from: db, for: 300ms, clients: 1, settle: 0s, timeout: 100ms, subscriptions: { cursor: none, publish: redis-cli publish news $value, subscribe: redis-cli subscribe news, readers: stay } }
   - { host1: iperf3 -s -1, background: true }
   - workload: { name: visitors, from: router, to: "http://host1/", arrivals: poisson, rate: 5/s, for: 1s }

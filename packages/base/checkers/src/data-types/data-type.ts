@@ -90,6 +90,8 @@ export interface Choices {
   readonly seen: Json;
   /** The types of operation that this client draws. */
   readonly types: readonly string[];
+  /** Those that a fault has set, by the type of operation or statement. */
+  readonly weights?: Readonly<Record<string, number>> | undefined;
   /** A random whole number below `bound`. */
   below(bound: number): number;
   /** A value that nothing has used yet, so a read tells which write it saw. Empty if the operation has no `$value`. */

@@ -46,9 +46,10 @@ export const transactions: DataType<never, IsolationLevel> = {
   }),
 };
 
-function drawStatement({ keys, below, newValue }: Choices): Statement {
+function drawStatement({ keys, weights = {}, below, newValue }: Choices): Statement {
+  const { read = 1, append = 1 } = weights;
   const key = keys[below(keys.length)]!;
-  return below(2) === 0 ? ['read', key] : ['append', key, newValue().value as number];
+  return below(read + append) < read ? ['read', key] : ['append', key, newValue().value as number];
 }
 
 /** Whether two transactions overlapped on a key to which one committed an append. They are ordered by their ends. */

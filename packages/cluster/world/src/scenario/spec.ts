@@ -74,6 +74,23 @@ export interface LoadBounds {
   readonly maintenance: number;
   /** Of subscriptions: the habits and the operations that the workload has itself. */
   readonly feed?: { readonly readers: readonly string[]; readonly deletes: boolean; readonly trimEveryNs: number };
+  /** Absent if nothing of its own operations can vary. */
+  readonly shape?: ShapeBounds;
+}
+
+/** The values that a search may give to the fault `reshape`. An absent part cannot vary. */
+export interface ShapeBounds {
+  /** Two or more operations, each with the file's weight and those that it may get instead. */
+  readonly weights?: readonly {
+    readonly type: string;
+    readonly isChange: boolean;
+    readonly own: number;
+    readonly others: readonly number[];
+  }[];
+  readonly keys?: readonly [least: number, most: number];
+  readonly sizesBytes?: readonly number[];
+  readonly statementPausesNs?: readonly number[];
+  readonly trimsAll?: true;
 }
 
 export interface Workload {

@@ -57,6 +57,7 @@ const FAULTS = [
   { stall: 'x', by: '20ms' },
   { surge: 'x', clients: 2, operations: 9, every: '1ms', keys: 1 },
   { 'subscribe': 'x', 'readers': ['slow'], 'deletes': '50%', 'trim-every': 'never' },
+  { 'reshape': 'x', 'weights': { read: 0 }, 'keys': 2, 'size': 0, 'statement-pause': '5ms', 'trim-all': true },
   { maintain: 'x', operations: 9, every: '1ms' },
   { 'slow-start': 'x', 'by': '3s' },
   { ring: ['b', 'a', 'd', 'c'], plane: 'data' },

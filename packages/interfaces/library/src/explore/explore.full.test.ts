@@ -54,6 +54,33 @@ it('a function that fails gives the shrunk schedule, its recording, and the line
   expect([again.runs, again.findings[0]!.schedule]).toEqual([1, finding!.schedule]);
 });
 
+it.each([
+  [4, false],
+  [5, true],
+])("under defaults: %d, clients that are functions follow each run's seed: %s", async (defaults, follows) => {
+  const sequences = new Set<string>();
+  const writes: Experiment = async (lab) => {
+    await lab.host('host1').run('docker run -d --name db redis:7');
+    const values = new Map<unknown, unknown>();
+    const keys: unknown[] = [];
+    await Promise.all([
+      lab.workload({
+        for: '10s',
+        clients: 1,
+        rate: '2/s',
+        keys: 9,
+        settle: 0,
+        read: ({ key }) => values.get(key) ?? null,
+        write: ({ key, value }) => keys.push(key) && values.set(key, value).size,
+      }),
+      lab.wait('10s'),
+    ]);
+    sequences.add(keys.join());
+  };
+  await explore(writes, { ...OPTIONS, lab: { ...OPTIONS.lab, defaults }, runs: 3 });
+  expect(sequences.size > 1).toBe(follows);
+});
+
 it('undecided runs are no findings, and fail a search under defaults: 5', async () => {
   const doubt = { reason: 'its clients were ended', remedy: 'keep them' };
   const isUndecided: Experiment = async (lab) => {

@@ -1,11 +1,17 @@
-// The rows of the fault kinds that add load to a checked workload. They join the table of faults/kinds.ts.
+// The rows of the fault kinds that change the load of a checked workload. They join the table of faults/kinds.ts.
 
 import { MILLISECOND } from '@netreel/sim';
+import { z } from 'zod';
+import { faultDuration } from './keys.js';
 import { row } from './row.js';
-import { habitsShape, trimEveryShape } from '../workloads/subscriptions-shape.js';
-import { share, whole, word } from '../values.js';
+import { habitsShape, paddingShape, trimEveryShape } from '../workloads/subscriptions-shape.js';
+import { flag, share, whole, word } from '../values.js';
 
 const DEFAULTS = { clients: 5, operations: 1000, everyNs: 10 * MILLISECOND } as const;
+
+const fewerKeys = whole(1, 1000).describe(
+  "With surge or reshape: use only so many of the workload's keys; a surge's transactions use so many new lists",
+);
 
 /** By their keys. */
 export const WORKLOAD_FAULTS = {
@@ -18,9 +24,7 @@ export const WORKLOAD_FAULTS = {
     parameters: ['every', 'operations'],
     ownParameters: {
       clients: whole(1, 100).describe('With surge: number of added clients (default: 5)'),
-      keys: whole(1, 1000).describe(
-        "With surge: use only so many of the workload's keys; transactions use so many new lists at a time",
-      ),
+      keys: fewerKeys,
     },
     selectors: [],
     rules: (workload, { clients = DEFAULTS.clients, operations = DEFAULTS.operations, every, keys }) => [
@@ -58,6 +62,43 @@ export const WORKLOAD_FAULTS = {
           readers: readers ?? ((deletes ?? trimEveryNs) === undefined ? ['resume'] : []),
           ...(deletes !== undefined && { deletesPpm: deletes }),
           ...(trimEveryNs !== undefined && { trimEveryNs }),
+        },
+      },
+    ],
+  }),
+  reshape: row({
+    scope: 'host',
+    family: 'load',
+    description: 'Change how the clients of this checked workload draw their operations',
+    value: word,
+    example: 'orders, keys: 1',
+    ownParameters: {
+      'weights': z
+        .record(z.string(), whole(0, 10_000))
+        .refine((weights) => Object.keys(weights).length > 0, 'expected weights by operation, such as { read: 0 }')
+        .describe('With reshape: other weights by operation, such as { read: 0 }; transactions have read and append'),
+      'keys': fewerKeys,
+      'size': paddingShape.describe('With reshape: the bytes of padding in each value of a built-in client'),
+      'statement-pause': faultDuration.describe(
+        'With reshape: the longest pause between two statements of a transaction, up to a tenth of the timeout',
+      ),
+      'trim-all': flag.describe("With reshape: each trim removes the feed's newest event too"),
+    },
+    selectors: [],
+    problem: (_, { weights, keys, size, 'statement-pause': pause, 'trim-all': trimsAll }) =>
+      (weights ?? keys ?? size ?? pause) === undefined && !trimsAll
+        ? 'reshape needs weights, keys, size, statement-pause or trim-all'
+        : undefined,
+    rules: (workload, { weights, keys, size, 'statement-pause': statementPauseNs, 'trim-all': trimsAll }) => [
+      {
+        effect: {
+          kind: 'reshape',
+          workload,
+          ...(weights && { weights }),
+          ...(keys !== undefined && { keys }),
+          ...(size !== undefined && { sizeBytes: size }),
+          ...(statementPauseNs !== undefined && { statementPauseNs }),
+          ...(trimsAll && { trimsAll }),
         },
       },
     ],

@@ -3,6 +3,7 @@
 import { DATA_TYPES } from '@netreel/checkers';
 import { type ClientsPlan, usesPlaceholder } from '@netreel/load';
 import type { LoadBounds, WorkloadCheck } from '@netreel/world';
+import { shapeBoundsOf } from './shape-bounds.js';
 
 /** A burst has a multiple of the workload's own operations, so that its cost follows that of the scenario. */
 interface Burst {
@@ -38,11 +39,13 @@ export function loadBoundsOf(plan: ClientsPlan, check: WorkloadCheck, createsLis
     ? !createsLists
     : (data === 'set' || data === 'list') && operations.some(({ type, weight }) => type === 'read' && weight > 0);
   const hasHotKeys = hasLists ? createsLists : plan.keys.length > 1;
+  const shape = shapeBoundsOf(plan, check, group ? 2 * own : own);
   return {
     clients: takesClients ? CLIENTS_MAX[check.name === 'linearizable' ? check.name : 'usual'] : 0,
     operations: boundOf(operations, hasGrowingReads || feed ? SURGE_WITH_GROWING_READS : SURGE),
     ...(hasHotKeys && { keys: HOT_KEYS[hasLists ? 'lists' : 'usual'] }),
     maintenance: maintenance === undefined ? 0 : boundOf(maintenance, MAINTENANCE),
     ...(feed && { feed: { readers: feed.readers, deletes: feed.deletesPpm > 0, trimEveryNs: feed.trimEveryNs } }),
+    ...(shape && { shape }),
   };
 }

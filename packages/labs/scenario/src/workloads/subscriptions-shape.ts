@@ -63,6 +63,7 @@ export const habitsShape = z
   .min(1)
   .max(READERS_MAX)
   .or(oneOf(HABITS).transform((one) => [one]));
+export const paddingShape = whole(0, SIZE_MAX);
 export const trimEveryShape = duration.or(z.enum(['never']).transform(() => 0));
 
 export const subscriptionsShape = z.strictObject({
@@ -81,7 +82,7 @@ export const subscriptionsShape = z.strictObject({
     .describe("The readers' habits (default: all that the cursor allows; ahead only for etcd)"),
   'deletes': share.optional().describe('The share of the changes that are deletes (default: 30%)'),
   'trim-every': trimEveryShape.optional().describe('The mean time between two trims, or never (default: 1s)'),
-  'size': whole(0, SIZE_MAX).optional().describe('With client: the bytes of padding in each event (default: 256)'),
+  'size': paddingShape.optional().describe('With client: the bytes of padding in each event (default: 256)'),
   'opaque': flag.optional().describe('Positions have no order of their own, even if they look like numbers'),
 });
 

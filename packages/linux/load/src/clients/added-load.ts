@@ -7,6 +7,7 @@ import { Maintenance, drawPause } from './maintenance.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime, Task } from './runtime.js';
+import type { Reshaping } from './shape.js';
 import type { Streams } from './streams.js';
 
 /** Carries out the next operation of one client. */
@@ -14,6 +15,7 @@ export type Turn = (runtime: ClientRuntime) => Operation<ClientOperation>;
 
 export interface Work {
   readonly tasks: readonly Task[];
+  readonly reshaping: Reshaping;
   /** Called once for each surge. The result makes one of its clients. */
   clientsOf(surge: Surge): (client: number, draws: RandomStream) => Turn;
   readersOf?(fault: Subscribers, isInForce: () => boolean, streams: Streams, noteMet: () => void): Task[];
@@ -56,6 +58,11 @@ export function* runWork(
   const tasks: readonly Task[] = maintenance ? [...work.tasks, (own) => maintenance.run(own)] : work.tasks;
   const ended = yield* runtime.together(tasks, (load, isInForce, streams, noteMet) => {
     if (load.kind === 'surge') return tasksOf(load, isInForce, streams, noteMet);
+    if (load.kind === 'reshape') {
+      for (const message of work.reshaping.add(load, isInForce, noteMet)) runtime.caveat('no-effect', message);
+      recorder.wasReshaped ||= work.reshaping.movesValues;
+      return [];
+    }
     if (load.kind === 'subscribe') {
       if (work.readersOf === undefined) runtime.caveat('no-effect', `workload ${plan.name} has no subscriptions`);
       return work.readersOf?.(load, isInForce, streams, noteMet) ?? [];

@@ -61,7 +61,8 @@ function* converse(
     const found = yield* client(connection, {
       type: call.type,
       name: `netreel-${name.replace(/[.:/]/g, (sign) => `=${sign.charCodeAt(0)}`)}`,
-      value: values['value']! + ' '.repeat(plan.feed?.size ?? 0),
+      value: values['value']!,
+      padding: ' '.repeat(call.shape?.sizeBytes ?? plan.feed?.size ?? 0),
       position: call.position ?? call.after ?? '',
       listener,
       command: command && utf8(filledFor(call, plan, command)),

@@ -22,7 +22,8 @@ import {
 } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
-import type { ClientRuntime } from './runtime.js';
+import { type ClientRuntime, inShape } from './runtime.js';
+import { Reshaping, type Shape } from './shape.js';
 import type { Streams } from './streams.js';
 import { FeedClients } from './subscriptions/feed-clients.js';
 
@@ -46,6 +47,7 @@ class Clients implements Workers {
   /** The operation that follows each drawn one, if the data type has such. */
   private readonly release: OperationPlan | undefined;
   private readonly generator: OperationGenerator;
+  private readonly reshaping: Reshaping;
   private readonly drawn: readonly OperationPlan[];
   /** The types of operation that use `$target`. */
   private readonly withTarget: ReadonlySet<string>;
@@ -59,6 +61,7 @@ class Clients implements Workers {
     private readonly streams: Streams,
   ) {
     this.generator = new OperationGenerator(plan);
+    this.reshaping = new Reshaping(plan);
     this.drawn = plan.operations.filter(({ weight }) => weight > 0);
     this.withTarget = new Set(
       plan.operations.filter((each) => usesPlaceholder(each, 'target')).map(({ type }) => type),
@@ -86,6 +89,7 @@ class Clients implements Workers {
     const beganAt = runtime.now();
     const unfinished = yield* runWork(runtime, plan, recorder, {
       tasks: Array.from({ length: plan.clients }, (_, index) => (own) => this.runClient(own, index + 1, beganAt)),
+      reshaping: this.reshaping,
       clientsOf: (surge) => {
         const nextKeys = this.generator.keysOfSurge(surge.keys, recorder.keys);
         return (client, draws) =>
@@ -103,9 +107,11 @@ class Clients implements Workers {
       rounds,
     } = this;
     const draws = this.streams(`client/${client}`);
-    const choices = this.choicesOf(client);
     let key = 0;
-    const takeTurn = this.turnsOf(client, draws, () => this.generator.draw(draws, choices, key));
+    const takeTurn = this.turnsOf(client, draws, () => {
+      const { shape } = this.reshaping;
+      return inShape(this.generator.draw(draws, this.choicesOf(client, shape), key, undefined, shape), shape);
+    });
     let restUntil = 0;
     for (let round = 0; round * roundNs < forNs && !this.recorder.isFull; round++) {
       const isBurst = rounds.at(2 * round) % 2 === 0;
@@ -138,8 +144,8 @@ class Clients implements Workers {
     }.bind(this);
   }
 
-  private choicesOf(client: number): readonly OperationPlan[] {
-    const reads = this.drawn.filter(({ type }) => type === 'read');
+  private choicesOf(client: number, { weights }: Shape): readonly OperationPlan[] {
+    const reads = this.drawn.filter(({ type }) => type === 'read' && weights?.[type] !== 0);
     const { data, clients } = this.plan;
     return DATA_TYPES[data].hasReader && clients >= 3 && client === clients && reads.length > 0 ? reads : this.drawn;
   }

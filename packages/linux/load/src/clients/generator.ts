@@ -3,6 +3,7 @@
 import type { Json, RandomStream } from '@netreel/sim';
 import { type ClientOperation, DATA_TYPES, type Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
+import type { Shape } from './shape.js';
 
 /** Values stay below 16 digits, so that answers are read as exact numbers. */
 const VALUE_MAX = 1e14;
@@ -25,16 +26,25 @@ export class OperationGenerator {
   }
 
   /** An operation of one of `choices`, by their weights. `keyIndex` is the key, or the account that pays. */
-  draw(draws: RandomStream, choices: readonly OperationPlan[], keyIndex: number, keys = this.nextKeys()): Invocation {
+  draw(
+    draws: RandomStream,
+    choices: readonly OperationPlan[],
+    keyIndex: number,
+    allKeys = this.nextKeys(),
+    { weights, keys: keyCount }: Shape = {},
+  ): Invocation {
     const { data } = this.plan;
-    let rest = draws.below(choices.reduce((sum, { weight }) => sum + weight, 0));
-    const operation = choices.find(({ weight }) => (rest -= weight) < 0)!;
+    const weightOf = ({ type, weight }: OperationPlan): number => weights?.[type] ?? weight;
+    let rest = draws.below(choices.reduce((sum, each) => sum + weightOf(each), 0));
+    const operation = choices.find((each) => (rest -= weightOf(each)) < 0)!;
+    const keys = keyCount === undefined ? allKeys : allKeys.slice(0, keyCount);
     const key = keys[keyIndex % keys.length]!;
     return DATA_TYPES[data].draw(operation.type, {
       keys,
       key,
       seen: this.seen.get(key) ?? null,
       types: choices.map(({ type }) => type),
+      weights,
       below: (bound) => draws.below(bound),
       newValue: () => (this.withValue.has(operation) ? { value: this.newValue() } : {}),
     });

@@ -18,7 +18,8 @@ import { FinalReads } from './final-reads.js';
 import { OperationGenerator } from './generator.js';
 import type { ClientsPlan } from './plan.js';
 import type { Recorder } from './recorder.js';
-import type { ClientRuntime, Task } from './runtime.js';
+import { type ClientRuntime, type Task, inShape } from './runtime.js';
+import { Reshaping } from './shape.js';
 
 interface Client {
   readonly number: number;
@@ -38,6 +39,7 @@ export class GroupClients implements Workers {
   private readonly leaders: GroupHistory['leaders'][number][] = [];
   private leader: string | undefined;
   private readonly generator: OperationGenerator;
+  private readonly reshaping: Reshaping;
   private acknowledgedAt: SimTime = 0;
   /** Whether a write after the work has been acknowledged. */
   private hasLastWrite = false;
@@ -49,6 +51,7 @@ export class GroupClients implements Workers {
     private readonly recorder: Recorder,
   ) {
     this.generator = new OperationGenerator(plan);
+    this.reshaping = new Reshaping(plan);
     this.first = { number: 1, targets: [...plan.targets] };
     this.audit = new Audit(
       runtime,
@@ -84,6 +87,7 @@ export class GroupClients implements Workers {
         ...this.tasksOf({ number: 2, targets: others }, beganAt),
         (own) => this.followLeader(own, beganAt + plan.forNs + pausedNs(plan.pause)),
       ],
+      reshaping: this.reshaping,
       clientsOf: () => (number) => {
         const client = { number, targets: [...first.targets] };
         return (own) => this.write(own, client);
@@ -158,7 +162,8 @@ export class GroupClients implements Workers {
 
   private *write(runtime: ClientRuntime, { number, targets }: Client, roundAt?: SimTime): Operation<ClientOperation> {
     const [target, key, value] = [targets[0]!, this.plan.keys[0]!, this.generator.newValue()];
-    const done = yield* this.recorder.perform(runtime, number, { type: 'add', target, key, value });
+    const shape = roundAt === undefined ? {} : this.reshaping.shape;
+    const done = yield* this.recorder.perform(runtime, number, inShape({ type: 'add', target, key, value }, shape));
     const skewNs = runtime.trueNow() - runtime.now();
     this.recorder.record(roundAt === undefined ? done : { ...done, roundAt: roundAt + skewNs });
     if (done.outcome === 'ok') this.acknowledgedAt = runtime.now();

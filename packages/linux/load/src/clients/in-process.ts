@@ -12,6 +12,7 @@ import { byProtocol } from './by-protocol.js';
 import { runClients } from './clients.js';
 import { type ClientHistory, encodeHistory } from '@netreel/checkers';
 import type { Exchanges } from './exchanges.js';
+import { withPadding } from './padding.js';
 import type { ClientsPlan } from './plan.js';
 import { Recorder } from './recorder.js';
 import { type ClientRuntime, type ScenarioLink, type Task, filledFor } from './runtime.js';
@@ -109,7 +110,8 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
       )
         return listenByPostgres(sys, plan, transport.session, transport.line, call, listener);
       if (transport.kind === 'function') return functions.call(sys, transport, call, until);
-      if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
+      if (transport.kind === 'http')
+        return byHttp(sys, sessions, plan, withPadding(transport, call.shape?.sizeBytes), call, until);
       if (transport.kind === 'protocol') return byProtocol(sys, plan, transport, call, until, listener);
       if (transport.kind === 'line') return pool.send(transport, call, until);
       if (transport.kind === 'transaction')

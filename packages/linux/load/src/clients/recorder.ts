@@ -27,6 +27,7 @@ export class Recorder {
   /** Those of the plan, and the new lists of surges. */
   readonly keys: string[];
   hasSurged = false;
+  wasReshaped = false;
   private lastClient: number;
   private readonly differences = new ReadDifferences();
   private storedLength = 0;
@@ -72,12 +73,18 @@ export class Recorder {
   *perform(
     runtime: ClientRuntime,
     client: number,
-    { wantsLocal, ...invocation }: Invocation & Pick<Call, 'wantsLocal'>,
+    { wantsLocal, shape, ...invocation }: Invocation & Pick<Call, 'wantsLocal' | 'shape'>,
     operation = this.plan.operations.find(({ type }) => type === invocation.type)!,
   ): Operation<ClientOperation> {
     const { plan, exchanges } = this;
     const start = runtime.trueNow();
-    const call = { ...invocation, client, id: this.nextId(), ...(wantsLocal && { wantsLocal }) };
+    const call = {
+      ...invocation,
+      client,
+      id: this.nextId(),
+      ...(wantsLocal && { wantsLocal }),
+      ...(shape && { shape }),
+    };
     const reply = yield* runtime.send(operation, call, runtime.now() + plan.timeoutNs);
     const times = { client, ...invocation, start, end: runtime.trueNow() };
     if ('outcome' in reply) return { ...times, ...reply };
@@ -135,6 +142,7 @@ export class Recorder {
       operations,
       exchanges: this.exchanges.samples(),
       ...(this.hasSurged && { hasSurged: true }),
+      ...(this.wasReshaped && { wasReshaped: true }),
       ...(this.calibration && { calibration: this.calibration }),
       ...(unfinished !== undefined && { unfinished }),
       ...(finalReads?.settling && { settling: finalReads.settling }),

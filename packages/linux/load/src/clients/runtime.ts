@@ -6,6 +6,7 @@ import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
 import type { HistoryPart, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, fillPlaceholders } from './plan.js';
+import type { Shape } from './shape.js';
 import type { Streams } from './streams.js';
 import { FEED_PLACEHOLDERS, type Listener } from './subscriptions/plan.js';
 
@@ -15,10 +16,16 @@ export interface Call extends Invocation {
   readonly id: string;
   /** Set on a read after the work, which a member should answer from its own replica. */
   readonly wantsLocal?: true;
+  /** What a fault has changed in the way that it is sent. */
+  readonly shape?: Pick<Shape, 'sizeBytes' | 'statementPauseNs'>;
   /** Of a subscription: the last position that its reader has, and the number that follows it. */
   readonly after?: string;
   readonly next?: string;
 }
+
+/** The invocation, with the shape if that concerns its transport. */
+export const inShape = (invocation: Invocation, shape: Shape): Invocation & Pick<Call, 'shape'> =>
+  (shape.sizeBytes ?? shape.statementPauseNs) === undefined ? invocation : { ...invocation, shape };
 
 export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
   isBase64 && ['key', 'value', 'old'].includes(name);

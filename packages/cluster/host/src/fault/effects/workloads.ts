@@ -31,6 +31,27 @@ export const WORKLOAD_EFFECTS: Declarations<WorkloadEffect> = {
     }),
     isBearable: true,
   },
+  reshape: {
+    words: ({ workload, weights, keys, sizeBytes, statementPauseNs, trimsAll }) => {
+      const parts = [
+        ...Object.entries(weights ?? {}).map(([type, weight]) => `the weight ${weight} for ${type}`),
+        ...(keys === undefined ? [] : [counted(keys, 'key')]),
+        ...(sizeBytes === undefined ? [] : [`${counted(sizeBytes, 'byte')} of padding`]),
+        ...(statementPauseNs === undefined ? [] : [`up to ${writeDuration(statementPauseNs)} between statements`]),
+        ...(trimsAll ? ['trims that empty its feed'] : []),
+      ];
+      return `workload ${workload} has ${parts.join(', ')}`;
+    },
+    written: ({ workload, weights, keys, sizeBytes, statementPauseNs, trimsAll }) => ({
+      'reshape': workload,
+      weights,
+      keys,
+      'size': sizeBytes,
+      'statement-pause': statementPauseNs === undefined ? undefined : writeDuration(statementPauseNs),
+      'trim-all': trimsAll,
+    }),
+    isBearable: true,
+  },
   maintain: {
     words: ({ workload, everyNs }) => `workload ${workload} has maintenance every ${writeDuration(everyNs)}`,
     written: ({ workload, operations, everyNs }) => ({ maintain: workload, operations, every: writeDuration(everyNs) }),

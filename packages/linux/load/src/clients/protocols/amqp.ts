@@ -42,7 +42,7 @@ const PROPERTIES = sized(
 );
 
 export function* amqp(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, options } = order;
+  const { type, name, value, padding, options } = order;
   connection.mayHaveEffect = type !== 'enqueue' && type !== 'dequeue';
   // The broker holds an unacknowledged message until it notices that its client is gone, which heartbeats hasten.
   const heartbeatSeconds = type === 'dequeue' ? Math.ceil(order.timeoutNs / SECOND) + 1 : 0;
@@ -52,7 +52,7 @@ export function* amqp(connection: Connection, order: Order): Operation<string[]>
     'queue' in options ? PASSIVE + NO_FIELDS : DURABLE + (options['type'] === 'classic' ? CLASSIC_QUEUE : QUORUM_QUEUE);
   const declared = yield* call(connection, 1, METHOD.declare + RESERVED + queue + settings);
   const values: string[] = [];
-  if (type === 'add' || type === 'enqueue') yield* publish(connection, queue, value);
+  if (type === 'add' || type === 'enqueue') yield* publish(connection, queue, value + padding);
   else if (type === 'dequeue') values.push(...(yield* get(connection, queue)));
   else {
     const counts = declared.slice(-8);

@@ -15,6 +15,8 @@ export interface Order {
   /** Of the set, queue, stream or node that holds the values. */
   readonly name: string;
   readonly value: string;
+  /** Spaces that are stored with the value. */
+  readonly padding: string;
   /** Of a trim, or the one after which a subscription begins. */
   readonly position: string;
   readonly listener: Listener | undefined;

@@ -7,9 +7,9 @@ import { type Connection, type Order, Refusal } from './connection.js';
 import { type Session, createConsumer, field, logIn, mustHave, nextMessage, request, store } from './nats-session.js';
 
 export function* natsStreams(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, position, listener } = order;
+  const { type, name, value, padding, position, listener } = order;
   const session = yield* logIn(connection, order);
-  if (type === 'publish') return [yield* store(connection, session, order, 'event', value)];
+  if (type === 'publish') return [yield* store(connection, session, order, 'event', value + padding)];
   if (listener !== undefined) return yield* consume(connection, session, order, listener);
   const purge = JSON.stringify({ seq: Number(position) });
   mustHave((yield* request(connection, `$JS.API.STREAM.PURGE.${name}`, session.inbox, purge)).body, 'success');

@@ -18,7 +18,7 @@ const BATCH_MAX = 1_000_000;
 const [NO_CONSUMER, NO_STREAM] = [10_014, 10_059];
 const CONSUMER = 'netreel';
 export function* nats(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value } = order;
+  const { type, name, value, padding } = order;
   connection.mayHaveEffect = type !== 'enqueue' && type !== 'dequeue';
   const session = yield* logIn(connection, order);
   const { greeting, inbox } = session;
@@ -28,7 +28,7 @@ export function* nats(connection: Connection, order: Order): Operation<string[]>
     return (yield* request(connection, subject, inbox, JSON.stringify(body))).body;
   }
   if (type === 'add') {
-    yield* store(connection, session, order, value, '{}');
+    yield* store(connection, session, order, value, `{}${padding}`);
     return [];
   }
   const isRead = type === 'read';
@@ -63,8 +63,8 @@ function* readReplica(connection: Connection, inbox: string, stream: string, ser
 }
 
 function* enqueue(connection: Connection, inbox: string, order: Order): Operation<string[]> {
-  const { name, value } = order;
-  const send = () => request(connection, name, inbox, value);
+  const { name, value, padding } = order;
+  const send = () => request(connection, name, inbox, value + padding);
   connection.mayHaveEffect = true;
   let { body } = yield* send();
   if (body === '') {

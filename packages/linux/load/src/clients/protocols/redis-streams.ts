@@ -11,7 +11,7 @@ type ReadReply = [stream: string, entries: [id: string, fields: [name: string, v
 const BATCH = '100';
 
 export function* redisStreams(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, position, listener } = order;
+  const { type, name, value, padding, position, listener } = order;
   connection.mayHaveEffect = false;
   const opening = [...loginOf(order), ['READONLY']];
   yield* connection.send(opening.map(encode).join(''));
@@ -24,7 +24,7 @@ export function* redisStreams(connection: Connection, order: Order): Operation<s
     yield* connection.send(encode(words));
     return yield* readValue(connection, listener !== undefined);
   }
-  if (type === 'publish') return [String(yield* ask('XADD', name, '*', 'value', value))];
+  if (type === 'publish') return [String(yield* ask('XADD', name, '*', 'value', value + padding))];
   if (listener === undefined) return [String(yield* ask('XTRIM', name, 'MINID', position))];
   // The first read does not block, and so shows that the server answers.
   for (let after = position, block: string[] = []; yield* listener.ready(); block = ['BLOCK', '0']) {

@@ -5,12 +5,12 @@ import type { Operation } from '@netreel/sim';
 import { type Connection, type Order, Refusal } from './connection.js';
 
 export function* redis(connection: Connection, order: Order): Operation<string[]> {
-  const { type, name, value, command: own } = order;
+  const { type, name, value, padding, command: own } = order;
   const isRead = type === 'read';
   // A cluster refuses SELECT, and any other server READONLY.
   const commands = [
     ...loginOf(order),
-    ...(isRead ? [['READONLY'], ['SMEMBERS', name]] : own === undefined ? [['SADD', name, value]] : []),
+    ...(isRead ? [['READONLY'], ['SMEMBERS', name]] : own === undefined ? [['SADD', name, value + padding]] : []),
   ];
   // Redis splits an inline command into words, with the quotes of redis-cli.
   const inline = own === undefined ? '' : `${own.trim().replace(/\s*\n/g, ' ')}\r\n`;

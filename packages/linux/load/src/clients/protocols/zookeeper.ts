@@ -11,7 +11,7 @@ const NEW_SESSION = integer(0, 12) + integer(SESSION_TIMEOUT_MS, 4) + integer(0,
 const OPEN_ACL = integer(1, 4) + integer(31, 4) + sized('world', 4) + sized('anyone', 4);
 const [PERSISTENT, NO_WATCH] = [integer(0, 4), '\0'];
 
-export function* zookeeper(connection: Connection, { type, name, value }: Order): Operation<string[]> {
+export function* zookeeper(connection: Connection, { type, name, value, padding }: Order): Operation<string[]> {
   if (type === 'leader') {
     yield* connection.send('srvr');
     let line = '';
@@ -22,7 +22,7 @@ export function* zookeeper(connection: Connection, { type, name, value }: Order)
   yield* exchange(connection, NEW_SESSION);
   let count = 0;
   const call = (opcode: number, body: string) => exchange(connection, integer(++count, 4) + integer(opcode, 4) + body);
-  const create = (path: string) => call(OPCODE.create, sized(path, 4) + sized('', 4) + OPEN_ACL + PERSISTENT);
+  const create = (path: string) => call(OPCODE.create, sized(path, 4) + sized(padding, 4) + OPEN_ACL + PERSISTENT);
   const isRead = type === 'read';
   let reply = yield* isRead ? call(OPCODE.getChildren, sized(`/${name}`, 4) + NO_WATCH) : create(`/${name}/${value}`);
   if (!isRead && errorOf(reply) === NO_NODE) {

@@ -67,14 +67,14 @@ export class TransactionClient {
     const begun = yield* this.ask(session, begin, call, until);
     if (begun.outcome !== 'ok') return failed(begun);
     for (const [index, statement] of statements.entries()) {
-      yield* this.pause();
+      yield* this.pause(call);
       const done = yield* this.ask(session, this.operation[statement[0]], callOf(statement, call), until);
       if (done.outcome !== 'ok') return failed(done);
       if (statement[0] !== 'read') continue;
       if (!this.isList(done.result)) return failed(unreadable(done.result));
       statements[index] = ['read', statement[1], done.result];
     }
-    yield* this.pause();
+    yield* this.pause(call);
     if (!session.isOpen) return failed({ outcome: 'failed', reason: 'The session ended before the commit' });
     return { ...(yield* this.ask(session, commit, call, until)), statements };
   }
@@ -116,8 +116,10 @@ export class TransactionClient {
     return completion;
   }
 
-  private pause(): Operation<void> {
-    const boundUs = Math.min(Math.ceil((this.plan.roundNs * PAUSE_SHARE) / MICROSECOND), PAUSE_MAX_US);
+  private pause({ shape }: Call): Operation<void> {
+    const usualUs = Math.min(Math.ceil((this.plan.roundNs * PAUSE_SHARE) / MICROSECOND), PAUSE_MAX_US);
+    const givenNs = shape?.statementPauseNs;
+    const boundUs = givenNs === undefined ? usualUs : Math.min(Math.floor(givenNs / MICROSECOND) + 1, 0x1_0000_0000);
     return this.sys.sleep(this.sys.draws.below(boundUs) * MICROSECOND);
   }
 

@@ -9,13 +9,15 @@ import type { LastReads, Workers } from '../ending.js';
 import { drawPause } from '../maintenance.js';
 import type { ClientsPlan } from '../plan.js';
 import type { Recorder } from '../recorder.js';
-import type { ClientRuntime, Task } from '../runtime.js';
+import { type ClientRuntime, type Task, inShape } from '../runtime.js';
+import { Reshaping, type Shape } from '../shape.js';
 import type { Streams } from '../streams.js';
 import { findOrigin, proveFeed } from './beginning.js';
 import { Feed } from './feed.js';
 import { FinalProbe } from './final-probe.js';
 import { Reader, keepsToMember } from './reader.js';
 import { FinalReconnection } from './reconnection.js';
+import { moved } from './subscription.js';
 
 /** A trim keeps so many events beside the newest one. */
 const TRIM_DEPTHS = [0, 0, 1, 5];
@@ -26,6 +28,7 @@ export class FeedClients implements Workers {
   readonly finalReads: LastReads;
   private readonly feed: Feed;
   private readonly readers: Reader[] = [];
+  private readonly reshaping: Reshaping;
   private endsAt: SimTime = 0;
   /** The fault `subscribe`, while it is in force. */
   private fault: () => Subscribers | undefined = () => undefined;
@@ -37,6 +40,7 @@ export class FeedClients implements Workers {
     private readonly streams: Streams,
   ) {
     this.feed = new Feed(plan, recorder);
+    this.reshaping = new Reshaping(plan);
     const Ending = plan.feed!.traits.cursor ? FinalProbe : FinalReconnection;
     this.finalReads = new Ending(runtime, this.feed, this.readers);
   }
@@ -62,7 +66,8 @@ export class FeedClients implements Workers {
         ...this.addReaders(plan.feed!.readers, this.streams),
         (own) => this.trim(own),
       ],
-      clientsOf: () => (client, draws) => this.turnsOf(client, draws),
+      reshaping: this.reshaping,
+      clientsOf: () => (client, draws) => this.turnsOf(client, draws, () => ({})),
       readersOf: (fault, isInForce, streams, noteMet) => {
         const changesRates =
           (fault.deletesPpm !== undefined && feed.operationOf('delete') !== undefined)
@@ -122,7 +127,7 @@ export class FeedClients implements Workers {
   private *publish(runtime: ClientRuntime, client: number): Operation<void> {
     const { roundNs, forNs, pause } = this.plan;
     const draws = this.streams(`client/${client}`);
-    const takeTurn = this.turnsOf(client, draws);
+    const takeTurn = this.turnsOf(client, draws, () => this.reshaping.shape);
     const beganAt = runtime.now();
     for (let round = 0; round * roundNs < forNs && !this.recorder.isFull; round++) {
       const dueNs = round * roundNs + drawPause(draws, roundNs / 2);
@@ -133,12 +138,12 @@ export class FeedClients implements Workers {
     }
   }
 
-  private turnsOf(number: number, draws: RandomStream): Turn {
+  private turnsOf(number: number, draws: RandomStream, shapeOf: () => Shape): Turn {
     const { feed, plan } = this;
     const client = { number, targetIndex: number - 1 };
     return (runtime) => {
       const deletesPpm = feed.operationOf('delete') ? (this.fault()?.deletesPpm ?? plan.feed!.deletesPpm) : 0;
-      return feed.perform(runtime, client, feed.nextChange(draws.below(1_000_000) < deletesPpm));
+      return feed.perform(runtime, client, inShape(feed.nextChange(draws.below(1_000_000) < deletesPpm), shapeOf()));
     };
   }
 
@@ -150,10 +155,21 @@ export class FeedClients implements Workers {
     for (let trimmed = feed.positions.length - 1; runtime.now() < this.endsAt; yield* runtime.sleep(TRIM_TICK_NS)) {
       const everyNs = this.fault()?.trimEveryNs ?? plan.feed!.trimEveryNs;
       if (everyNs === 0 || draws.below(Math.ceil(everyNs / TRIM_TICK_NS)) > 0) continue;
-      const index = feed.positions.length - 1 - TRIM_DEPTHS[draws.below(TRIM_DEPTHS.length)]!;
+      const empties = this.reshaping.shape.trimsAll === true && this.canEmpty(runtime);
+      const index = feed.positions.length - 1 - (empties ? 0 : TRIM_DEPTHS[draws.below(TRIM_DEPTHS.length)]!);
       if (index <= trimmed) continue;
       trimmed = index;
-      yield* feed.perform(runtime, client, { type: 'trim', position: feed.positions[index]! });
+      if (empties) feed.emptiedAt = runtime.trueNow();
+      const position = feed.positions[index]!;
+      yield* feed.perform(runtime, client, { type: 'trim', position: empties ? moved(position, 1n) : position });
     }
+  }
+
+  /** A trim keeps its own position, so the one that empties the feed names the position after the newest. */
+  private canEmpty(runtime: ClientRuntime): boolean {
+    const { feed, plan } = this;
+    if (feed.canCount(feed.origin)) return true;
+    runtime.caveat('no-effect', `workload ${plan.name} ignores trim-all of reshape: its positions are opaque`);
+    return false;
   }
 }

@@ -1,7 +1,7 @@
 // What the publishers and readers of one workload know together, and the changes that they make.
 
 import { type ClientOperation, type Invocation, eventOf, isNumeric } from '@netreel/checkers';
-import { MICROSECOND, type Operation } from '@netreel/sim';
+import { MICROSECOND, type Operation, type SimTime } from '@netreel/sim';
 import { RETRY_NS } from '../audit.js';
 import { OperationGenerator } from '../generator.js';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from '../plan.js';
@@ -19,6 +19,8 @@ export class Feed {
   origin = '';
   /** The position of the last trim that may have taken effect. */
   trimmedAt: string | undefined;
+  /** When the last trim began that was to remove all events, by the lab's clock. */
+  emptiedAt: SimTime | undefined;
   /** In the order in which they became known. */
   readonly positions: string[] = [];
   /** By each event that has been sent: its position, once that is known. */
@@ -45,6 +47,17 @@ export class Feed {
 
   canCount(position: string): boolean {
     return !this.plan.feed!.traits.isOpaque && isNumeric(position);
+  }
+
+  /** Whether a trim may have removed all acknowledged events. */
+  get mayBeEmpty(): boolean {
+    const { emptiedAt, recorder } = this;
+    return (
+      emptiedAt !== undefined
+      && !recorder.operations.some(
+        ({ type, outcome, start }) => type === 'publish' && outcome === 'ok' && start > emptiedAt,
+      )
+    );
   }
 
   learn(event: unknown, position: string): void {

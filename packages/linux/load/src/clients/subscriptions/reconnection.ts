@@ -41,6 +41,8 @@ export class FinalReconnection implements LastReads {
     const { recorder, plan } = feed;
     for (const each of this.operations) recorder.record({ ...each, phase: 'repeated' });
     attempts.clear();
+    // An empty feed shows nothing, and a server may hold back its answer until it has an event.
+    if (feed.mayBeEmpty) yield* feed.insist(runtime, () => feed.nextChange(), 'repeated');
     yield* runtime.sleep(plan.settleNs ?? 0);
     const count = Math.max(1, feed.targetsOf('subscribe').length);
     this.auditors = Array.from(
