@@ -63,6 +63,7 @@ it.each([
     ...undoing,
     'ext4-journal: false',
     'calibrate-clients: false',
+    'reseed-clients: false',
     'drill: { fail-untested: false }',
     'fail-undecided: false',
   ]);
