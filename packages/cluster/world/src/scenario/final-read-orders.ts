@@ -43,7 +43,7 @@ export class FinalReadOrders {
   private readonly calibrating: WorkloadRun[] = [];
   private busyUntil: SimTime = 0;
   private parent: { readonly orders: FinalReadOrders; readonly at: SimTime } | undefined;
-  /** From then on a fork gives the orders. */
+  /** From then on a fork orders the reads that follow the last step. */
   private forkedAt: SimTime = NEVER;
 
   constructor(
@@ -151,8 +151,7 @@ export class FinalReadOrders {
   private resetAt(): SimTime {
     const [step, freeAt] = this.progress.upcoming();
     const waiting = this.resetBy(step).filter(isWaiting);
-    const at = waiting.length === 0 ? NEVER : Math.max(freeAt, this.lastBusyAt(), ...waiting.map(workEndOf));
-    return at < this.forkedAt ? at : NEVER;
+    return waiting.length === 0 ? NEVER : Math.max(freeAt, this.lastBusyAt(), ...waiting.map(workEndOf));
   }
 
   private lastBusyAt(): SimTime {
