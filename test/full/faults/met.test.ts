@@ -168,7 +168,7 @@ const ROWS: Readonly<Record<EffectName, Row>> = {
   }),
   'maintain': all(onWorkload('maintain: work, operations: 3', MAINTAINED), { idles: [[SET, tried('maintain: work')]] }),
   'reshape': all(onWorkload('reshape: work, weights: { read: 0 }', SET), {
-    idles: [[SET, tried('reshape: work, size: 9')]],
+    idles: [[SET, tried('reshape: work, keys: 9')]],
   }),
   'outside': during('outside: 503', inBox('wget -T 1 -qO- http://pay.test/')),
   'nat-flush': after(PING, 'nat-flush: home', SITE),

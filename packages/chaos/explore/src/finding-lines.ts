@@ -17,9 +17,15 @@ const AS_FOUND = {
   storm: 'the storm ended the run before its other checks, and is too costly to shrink',
 };
 
+const AS_FOUND_IN_PROGRAM = {
+  ...AS_FOUND,
+  attribution: 'there was no time to shrink it',
+  timing: "it needs this run's exact timing",
+};
+
 /** What fails, why, and what it takes. */
 export function findingLines(finding: Finding): string[] {
-  const { failure, drawn, run, trial, causes, shrinkRuns, unfinished } = finding;
+  const { failure, drawn, run, trial, causes, shrinkRuns, unfinished, isOfProgram } = finding;
   const { check, detail, recoveredAt, anomaly } = failure;
   const steps = scheduleLines(trial);
   const shrunk = steps.length < drawn ? `; shrunk from ${drawn} steps to ${steps.length} in ${shrinkRuns} runs` : '';
@@ -28,8 +34,8 @@ export function findingLines(finding: Finding): string[] {
     ...(anomaly === undefined ? [] : anomalyLines(anomaly)).map((line) => `    ${line}`),
     ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
     ...(unfinished !== undefined && unfinished !== 'shrinking'
-      ? [`  as found: ${AS_FOUND[unfinished]}`]
-      : causes.length === 0
+      ? [`  as found: ${(isOfProgram ? AS_FOUND_IN_PROGRAM : AS_FOUND)[unfinished]}`]
+      : causes.length === 0 && !isOfProgram
         ? ['  no known bug of Docker explains it: it also fails with all of them fixed']
         : []),
     ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),

@@ -28,7 +28,7 @@ export class FindingWriter {
     const name = this.nameOf({ ...finding, failure });
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
-    const scenario = this.save(file, trial, seed, [
+    const scenario = this.save(file, trial, seed, failure.isOfTests === true, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
@@ -42,17 +42,17 @@ export class FindingWriter {
   writeUndecided(group: UndecidedGroup, trial: Trial): string {
     const { check, reason } = this.redaction.mask(group);
     const file = resolve(this.folder, `${this.freeName(slugOf(`undecided ${check}`))}.yaml`);
-    this.save(file, trial, this.written.seed,
+    this.save(file, trial, this.written.seed, false,
       [`${check}: undecided, since ${reason}`, `Written by netreel explore ${this.scenario}; not shrunk.`]);
     return file;
   }
 
   /** Returns the text that it has written. */
-  private save(file: string, trial: Trial, seed: number, about: readonly string[]): string {
-    const whole = this.written.contentOf(trial, seed);
+  private save(file: string, trial: Trial, seed: number, keepsBounds: boolean, about: readonly string[]): string {
+    const whole = this.written.fileOf(trial, seed);
     // The search has not judged these bounds, and the file has to pass once the cause is fixed.
     const { availability: _availability, ...unbounded } = whole;
-    const judged = isVaried(trial) ? unbounded : whole;
+    const judged = isVaried(trial) && !keepsBounds ? unbounded : whole;
     const scenario = writeScenario(movedTo(file, this.scenario, judged, this.written.files), about);
     mkdirSync(this.folder, { recursive: true });
     writeUserFile(file, scenario);

@@ -22,6 +22,8 @@ export interface Finding extends Located {
   readonly trial: Trial;
   /** The known bugs that it needs; empty if it happens with all of them fixed. */
   readonly causes: readonly QuirkName[];
+  /** The search was one of a user's programs, and not of Docker's own behaviour. */
+  readonly isOfProgram?: true;
   /** Faults and commands before shrinking. */
   readonly drawn: number;
   /** Runs until it was found. */

@@ -1,6 +1,6 @@
 // The part of a search that has `interleaving: fine`, and so sees the orders of threads that the default hides.
 
-import type { Budget } from '@netreel/schedules';
+import { type Budget, laterBudget } from '@netreel/schedules';
 import type { FaultSpan, Verdict } from '@netreel/trials';
 import type { SearchedScenario } from './searched-scenario.js';
 import { Series } from './series.js';
@@ -22,17 +22,7 @@ export function fineSeries(
   const span = fine.span!;
   const isCutShort = span.to <= span.from || waitNsOf(span) < waitNsOf(coarse);
   if (fine.failures.length > 0 && isCutShort) return undefined;
-  const {
-    between: [from, to],
-    application,
-  } = budget;
-  const laterNs = Math.max(span.from - coarse.from, -from);
-  const moved: Budget = {
-    ...budget,
-    between: [from + laterNs, to + laterNs],
-    ...(application && { application: { ...application, healedAt: application.healedAt + laterNs } }),
-  };
-  return new Series(written, moved, fine, 'fine');
+  return new Series(written, laterBudget(budget, Math.max(span.from - coarse.from, -budget.between[0])), fine, 'fine');
 }
 
 const waitNsOf = ({ wait: [from, to] = [0, 0] }: FaultSpan): number => to - from;

@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ScenarioText } from '@netreel/scenario';
 import { type Failure, type Verdict, runJob } from '@netreel/trials';
-import { parse } from 'yaml';
 
-const cluster = parse(readFileSync(join(__dirname, '../../../../scenarios/explore/cluster.yaml'), 'utf8')) as object;
+const FILE = join(__dirname, '../../../../scenarios/explore/cluster.yaml');
+const cluster = new ScenarioText(FILE, readFileSync(FILE, 'utf8')).value as object;
 const RESET = 'weave reset; systemctl start weave';
 const run = (name: string): string => `docker run -d --name ${name} --network net busybox sleep 1000000`;
 const create = (driver: string, ...hosts: string[]): object[] =>

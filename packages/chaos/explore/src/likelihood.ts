@@ -33,8 +33,12 @@ export interface Futures {
  * The budget from which the futures of a run draw their faults; undefined if they keep the recorded ones. The faults
  * of a cluster begin before `until`. An application gets the faults of its search, which undo themselves.
  */
-export async function futuresBudget(source: ScenarioText, lab: LabSpec, pool: WorkerPool, until: SimTime):
-Promise<Budget | undefined> {
+export async function futuresBudget(
+  source: ScenarioText,
+  lab: LabSpec,
+  pool: WorkerPool,
+  until: SimTime,
+): Promise<Budget | undefined> {
   const file = source.value as { readonly explore?: unknown };
   if (file.explore === undefined) return undefined;
   const value = { ...file, meanwhile: [] };
@@ -52,23 +56,44 @@ Promise<Budget | undefined> {
 }
 
 /** The share of failing futures at each moment. `done` is called with each. */
-export async function likelihoods(written: SearchedScenario, seed: number, pool: WorkerPool, futures: Futures,
-  done: () => void): Promise<Likelihood[]> {
+export async function likelihoods(
+  written: SearchedScenario,
+  seed: number,
+  pool: WorkerPool,
+  futures: Futures,
+  done: () => void,
+): Promise<Likelihood[]> {
   const { moments, count, check, budget, cutOffs = [] } = futures;
-  return Promise.all(moments.map(async (at, place) => {
-    const reports = await Promise.all(Array.from({ length: count }, async (_, future) => {
-      const branchSeed = seed * 1_000_003 + place * 10_007 + future + 1;
-      const trial = budget === undefined ? unseeded(written.undisturbed, at) : redrawn(written.undisturbed, budget, at, branchSeed);
-      const report = await pool.run({ scenario: written.contentOf(trial, seed), files: written.files,
-        branch: { at, seed: branchSeed }, cutOffs });
-      done();
-      return report;
-    }));
-    const failing = reports.filter((report) => report !== undefined && !('refused' in report)
-      && [...report.failures, ...written.failsUndecided ? report.undecided ?? [] : []]
-        .some((failure) => failure.check === check));
-    return { at, failing: shareOf(failing.length, count) };
-  }));
+  return Promise.all(
+    moments.map(async (at, place) => {
+      const reports = await Promise.all(
+        Array.from({ length: count }, async (_, future) => {
+          const branchSeed = seed * 1_000_003 + place * 10_007 + future + 1;
+          const trial =
+            budget === undefined
+              ? unseeded(written.undisturbed, at)
+              : redrawn(written.undisturbed, budget, at, branchSeed);
+          const report = await pool.run({
+            scenario: written.contentOf(trial, seed),
+            files: written.files,
+            branch: { at, seed: branchSeed },
+            cutOffs,
+          });
+          done();
+          return report;
+        }),
+      );
+      const failing = reports.filter(
+        (report) =>
+          report !== undefined
+          && !('refused' in report)
+          && [...report.failures, ...(written.failsUndecided ? (report.undecided ?? []) : [])].some(
+            (failure) => failure.check === check,
+          ),
+      );
+      return { at, failing: shareOf(failing.length, count) };
+    }),
+  );
 }
 
 /** Removes the seed changes from `at` on, so that the branch's seed holds. */

@@ -2,11 +2,16 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
-import { type Budget, type Moment, hasFaults } from '@netreel/schedules';
-import { MINUTE, hasRealImages } from '@netreel/sim';
+import { type Budget, type Moment, hasFaults, overAtOf } from '@netreel/schedules';
+import { MINUTE, hasRealImages, writeDuration } from '@netreel/sim';
 import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from '@netreel/trials';
 import { applicationBudget } from './application-budget.js';
-import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
+import type { ApplicationFacts } from './application-facts.js';
+import { lackingWaitNs } from './application-times.js';
+import { notesOf } from './budget-notes.js';
+import type { ScheduleRunner } from './schedule-runner.js';
+import { withLongerWait } from './searched-scenario.js';
+import { longestGraceNs, measureStopNs } from './stop-time.js';
 
 export interface Preparation {
   readonly budget: Budget;
@@ -58,11 +63,14 @@ export async function prepare(
   if (!hasPrograms && !span.hasFinalSteps && never.length + workloads.length === 0 && span.to > span.from) {
     return { budget: base, baseline, moments: [], graceNs: 0 };
   }
-  const undisturbed = async (options: RunOptions): Promise<Verdict> =>
-    passed(await runner.verdictOf({ ...written.undisturbed, bugs }, options), written.name, ranPrograms);
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
-  const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
-  const { budget, longerWaitNs, notes } = applicationBudget(base, {
+  const times = [room.from, room.to] as const;
+  const surveyed = await runner.verdictOf({ ...written.undisturbed, bugs }, { survey: times, moments: times });
+  const { survey, moments = [] } = passed(surveyed, written.name, ranPrograms);
+  const looksAtEnd = span.hasFinalSteps || eventually.length > 0 || steps.some(({ kind }) => kind === 'check');
+  const areChecked = workloads.length > 0 && workloads.every(({ check }) => check !== undefined);
+  const endsWithFinalReads = !looksAtEnd && availability.length === 0 && areChecked;
+  const facts = {
     source,
     stated,
     steps,
@@ -71,22 +79,55 @@ export async function prepare(
     hasPrograms,
     ranPrograms,
     moments,
-    endsWithFinalReads:
-      !span.hasFinalSteps
-      && steps.every(({ kind }) => kind !== 'check')
-      && eventually.length + availability.length === 0
-      && workloads.length > 0
-      && workloads.every(({ check }) => check !== undefined),
     outside,
-  });
-  notes.forEach(notice);
-  if (!hasFaults(budget) && budget.application?.variations === undefined && stated.kinds?.length !== 0) {
+    endsWithFinalReads,
+  };
+  return prepareApplication({ base, facts, looksAtEnd, baseline }, runner, bugs, notice);
+}
+
+interface Surveyed {
+  readonly base: Budget;
+  readonly facts: ApplicationFacts;
+  /** Whether a step or a check looks at the lab once, after the faults. */
+  readonly looksAtEnd: boolean;
+  readonly baseline: Verdict;
+}
+
+async function prepareApplication(
+  { base, facts, looksAtEnd, baseline }: Surveyed,
+  runner: ScheduleRunner,
+  bugs: readonly string[],
+  notice: (text: string) => void,
+): Promise<Preparation> {
+  const { written } = runner;
+  const { source, stated, span, moments, ranPrograms } = facts;
+  const { budget, choice, omissions } = applicationBudget(base, facts);
+  const { healedAt, setUpEndsAt, variations } = budget.application!;
+  const stoppable = choice.targets.filter((each) => !choice.occupied.has(each));
+  const stopNs = looksAtEnd
+    ? await measureStopNs(runner, { ...written.undisturbed, bugs }, budget, stoppable)
+    : longestGraceNs(stoppable);
+  const overAt = overAtOf(budget, stopNs);
+  [...notesOf(choice, budget, overAt), ...omissions].forEach(notice);
+  if (!hasFaults(budget) && variations === undefined && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
-  if (longerWaitNs > 0) written.lengthenWait(longerWaitNs);
+  if (setUpEndsAt !== undefined) runner.setUp = span.setUp;
+  written.reseedClients();
+  const waiting = async (ns: number): Promise<Verdict | undefined> =>
+    ns === 0 ? baseline : runner.verdictOf(withLongerWait({ ...written.undisturbed, bugs }, ns));
+  const [leastNs, wishedNs] = [lackingWaitNs(facts, healedAt), lackingWaitNs(facts, looksAtEnd ? overAt : healedAt)];
+  const longer = await waiting(wishedNs);
+  // A scenario whose steps depend on the length of its wait gets no time for slow stops.
+  const longerWaitNs = longer?.failures.length === baseline.failures.length ? wishedNs : leastNs;
+  const verdict = passed(longerWaitNs === wishedNs ? longer : await waiting(leastNs), written.name, ranPrograms);
+  if (longerWaitNs > 0) {
+    notice(`the wait is ${writeDuration(longerWaitNs)} longer, for a quiet phase at its end`);
+    written.lengthenWait(longerWaitNs);
+  }
   return {
     budget,
-    baseline: longerWaitNs > 0 ? await undisturbed({}) : baseline,
+    baseline: verdict,
     moments: moments.filter(({ at }) => at >= budget.between[0] && at <= budget.between[1]),
     graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0,
   };

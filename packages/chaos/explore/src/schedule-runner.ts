@@ -1,12 +1,26 @@
 // Runs trials of one scenario on a pool, and caches their reports.
 
-import type { Trial } from '@netreel/schedules';
-import { CRASH_CHECK, Deadline, type Failure, type FailureSignature, type Job, type ProbeOrders, type Report,
-  ResultCache, type Verdict, type WorkerPool, isSame, isTimedOut } from '@netreel/trials';
+import { type Trial, isSeed } from '@netreel/schedules';
+import {
+  CRASH_CHECK,
+  Deadline,
+  type Failure,
+  type FailureSignature,
+  type FaultSpan,
+  type Job,
+  type ProbeOrders,
+  type Report,
+  ResultCache,
+  type Verdict,
+  type WorkerPool,
+  isSame,
+  isTimedOut,
+} from '@netreel/trials';
 import type { SearchedScenario } from './searched-scenario.js';
+import { hasSpoiltSetUp, withoutVerdict } from './spoilt-set-up.js';
 import { isVaried, withBoundsUnjudged } from './variations.js';
 
-export interface RunOptions extends ProbeOrders, Pick<Job, 'until' | 'phases' | 'stacks'> {
+interface RunOptions extends ProbeOrders, Pick<Job, 'until' | 'phases' | 'stacks' | 'isTimed'> {
   /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
 }
@@ -16,9 +30,15 @@ const SILENCES: ReadonlySet<string> = new Set(['no final read', 'nothing succeed
 export class ScheduleRunner {
   /** Wall time that one schedule may take. */
   limitMs = Infinity;
+  /** That of the run without faults. Undefined if faults may hit it. */
+  setUp: FaultSpan['setUp'];
 
-  constructor(readonly written: SearchedScenario, private readonly pool: WorkerPool,
-    private readonly cache: ResultCache | undefined, private readonly deadline = new Deadline()) {}
+  constructor(
+    readonly written: SearchedScenario,
+    private readonly pool: WorkerPool,
+    private readonly cache: ResultCache | undefined,
+    private readonly deadline = new Deadline(),
+  ) {}
 
   /** The number of trials that run at once. */
   get atOnce(): number {
@@ -32,14 +52,21 @@ export class ScheduleRunner {
 
   /** Undefined if the run is not wanted any more, or the deadline comes first. */
   async run(trial: Trial, options: RunOptions = {}): Promise<Report | undefined> {
-    const report = await this.reportOf(trial, options);
+    const { setUp } = this;
+    const isRedrawn = setUp !== undefined && trial.meanwhile.some((step) => isSeed(step) && step.at < setUp.endsAt);
+    const report = await this.reportOf(trial, { ...options, ...(isRedrawn && { setUp: setUp.steps }) });
     if (report === undefined || 'refused' in report) return report;
-    return withoutConsequences(withoutUndecidedFailures(isVaried(trial) ? withBoundsUnjudged(report) : report));
+    const verdict = hasSpoiltSetUp(trial, report) ? withoutVerdict(trial, report) : report;
+    return withoutConsequences(withoutUndecidedFailures(isVaried(trial) ? withBoundsUnjudged(verdict) : verdict));
   }
 
   private async reportOf(trial: Trial, { isWanted, phases = [], ...options }: RunOptions): Promise<Report | undefined> {
-    const job: Job = { scenario: this.written.contentOf(trial), files: this.written.files,
-      ...options, ...(phases.length === 0 ? {} : { phases }) };
+    const job: Job = {
+      scenario: this.written.contentOf(trial),
+      files: this.written.files,
+      ...options,
+      ...(phases.length === 0 ? {} : { phases }),
+    };
     const key = ResultCache.keyOf(job);
     // The run without faults is timed, so it is never taken from the cache.
     const known = job.inventory === true ? undefined : this.cache?.recall(key);
@@ -49,10 +76,11 @@ export class ScheduleRunner {
     const limitMs = Math.min(this.limitMs, deadline.leftMs, Number.MAX_SAFE_INTEGER);
     const isOwnLimit = limitMs === this.limitMs;
     const report = await deadline.race(
-      this.pool.run({ ...job, limitMs }, () => !deadline.hasPassed && isWanted?.() !== false));
+      this.pool.run({ ...job, limitMs }, () => !deadline.hasPassed && isWanted?.() !== false),
+    );
     if (report === undefined) return undefined;
     if (!('refused' in report) && isTimedOut(report)) return isOwnLimit ? report : undefined;
-    this.cache?.keep(key, report);
+    this.cache?.keep(key, 'cpuMs' in report ? { ...report, cpuMs: 0 } : report);
     return report;
   }
 

@@ -8,6 +8,7 @@ import type { WrittenStep } from '@netreel/schedules';
 import type { Failure } from '@netreel/trials';
 import type { CaveatGroup } from '@netreel/views';
 import type { CoverageSummary } from './coverage.js';
+import type { TriedSummary } from './tried.js';
 import type { UndecidedSummary } from './undecided-runs.js';
 
 /** Fields are only ever added. */
@@ -29,6 +30,8 @@ export interface SearchRecord {
   readonly runsWanted: number;
   readonly runsPerSecond: number;
   readonly coverage: CoverageSummary;
+  /** Absent in the searches of releases up to 0.9.0. */
+  readonly tried?: TriedSummary;
   /** In the order of discovery. */
   readonly findings: readonly FindingRecord[];
   /** Absent if no run was undecided. */

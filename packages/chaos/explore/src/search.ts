@@ -2,10 +2,17 @@
 // generations and in the order of seeds, so the same seeds find the same on any number of workers.
 
 import type { ScenarioSource } from '@netreel/scenario';
-import { type Budget, type Trial, aimOf, testsSyncs, variationOf } from '@netreel/schedules';
+import { type Budget, type Trial } from '@netreel/schedules';
 import { writeDuration } from '@netreel/sim';
-import { Deadline, type FailureSignature, type FaultSpan, type ResultCache, type Verdict, type WorkerPool,
-  withInventory } from '@netreel/trials';
+import {
+  Deadline,
+  type FailureSignature,
+  type FaultSpan,
+  type ResultCache,
+  type Verdict,
+  type WorkerPool,
+  withInventory,
+} from '@netreel/trials';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
 import { Coverage, type CoverageSummary } from './coverage.js';
 import type { Finding } from './finding.js';
@@ -16,8 +23,9 @@ import type { SearchOptions } from './search-options.js';
 import type { SearchedScenario } from './searched-scenario.js';
 import { type Outcome, Series, SeriesLength } from './series.js';
 import type { ShrinkHost } from './shrinker.js';
-import { Strategies } from './strategies/shares.js';
+import { Rota } from './strategies/rota.js';
 import { type Found, Triage } from './triage.js';
+import { Tried, type TriedSummary } from './tried.js';
 import type { UndecidedRuns } from './undecided-runs.js';
 
 export interface SearchHost extends ShrinkHost {
@@ -28,6 +36,13 @@ export interface SearchHost extends ShrinkHost {
   /** A schedule has run, or its result was in the cache. */
   ran(): void;
 }
+
+interface TrialOutcome extends Outcome {
+  readonly trial: Trial;
+}
+
+/** A caveat's subject is a kind and a name. */
+const WORKLOAD_SUBJECT = /^(running )?workload /;
 
 /** Without a given limit, the run without faults may take `firstMs`, and later ones `factor` times what it took. */
 const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
@@ -40,16 +55,14 @@ export class Search {
   caveats: readonly CaveatGroup[] = [];
   /** The schedules that count: with `stopAtFirst`, none behind the one that failed. */
   runs = 0;
-  /** By its key under `explore`: the runs that had a variation. */
-  readonly varied: Record<string, number> = {};
+  private readonly counts = new Tried();
   private readonly deadline: Deadline;
   private readonly covered = new Coverage();
-  private readonly strategies: Strategies;
+  private readonly rota: Rota;
   private readonly length = new SeriesLength();
   private readonly runner: ScheduleRunner;
   private readonly triage: Triage;
   private trials = 0;
-  private firstSeed = 0;
   private baseline: Verdict | undefined;
   /** The room for faults, unless the scenario chooses its interleaving. */
   private coarseSpan: FaultSpan | undefined;
@@ -57,9 +70,12 @@ export class Search {
   private hidesInterleavings = false;
   private fine: Promise<Series | undefined> | undefined;
 
-  constructor(private readonly written: SearchedScenario, private readonly host: SearchHost,
-    private readonly options: SearchOptions = {}) {
-    this.strategies = new Strategies(options.unguided !== true);
+  constructor(
+    private readonly written: SearchedScenario,
+    private readonly host: SearchHost,
+    private readonly options: SearchOptions = {},
+  ) {
+    this.rota = new Rota(options.unguided !== true);
     this.deadline = new Deadline(options.timeMs);
     this.runner = new ScheduleRunner(written, host.pool, host.cache, this.deadline);
     this.runner.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
@@ -68,6 +84,11 @@ export class Search {
 
   get coverage(): CoverageSummary {
     return this.covered.summary;
+  }
+
+  get tried(): TriedSummary {
+    const { faults, varied, strategies, spoiltSetUps } = this.counts;
+    return { faults, varied, strategies, spoiltSetUps };
   }
 
   get findings(): readonly Finding[] {
@@ -82,8 +103,12 @@ export class Search {
   /** Tells of the final checks that passed only after a longer wait. */
   lateLines(): string[] {
     const { late, graceNs } = this.triage;
-    return [...late].map(([check, runs]) => `${check}: in ${runs} ${runs === 1 ? 'run' : 'runs'} it passed only after ${
-      writeDuration(graceNs)} more; with explore.quiet that is a finding`);
+    return [...late].map(
+      ([check, runs]) =>
+        `${check}: in ${runs} ${runs === 1 ? 'run' : 'runs'} it passed only after ${writeDuration(
+          graceNs,
+        )} more; with explore.quiet that is a finding`,
+    );
   }
 
   /** By check: the runs that exceeded its bound under a variation. */
@@ -98,22 +123,30 @@ export class Search {
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
   async undisturbed(): Promise<Verdict | undefined> {
     const startedMs = performance.now();
-    this.baseline = await this.runner.verdictOf({ ...this.written.undisturbed, bugs: this.triage.bugs }, { inventory: true });
+    this.baseline = await this.runner.verdictOf(
+      { ...this.written.undisturbed, bugs: this.triage.bugs },
+      { inventory: true },
+    );
     this.caveats = this.baseline?.caveats ?? [];
     this.hidesInterleavings = this.baseline?.hidesInterleavings === true;
     if (!this.written.statesInterleaving) this.coarseSpan = this.baseline?.span;
-    this.runner.limitMs = this.options.runTimeMs
-      ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
+    this.runner.limitMs =
+      this.options.runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
     return this.baseline;
   }
 
   /** Runs the scenario without faults, and derives the budget. `notice` is told what will be hit and spared. */
   async prepare(source: ScenarioSource, notice: (text: string) => void): Promise<Budget> {
-    const { budget, baseline, moments, graceNs } =
-      await prepare(source, this.runner, this.triage.bugs, await this.undisturbed(), notice);
+    const { budget, baseline, moments, graceNs } = await prepare(
+      source,
+      this.runner,
+      this.triage.bugs,
+      await this.undisturbed(),
+      notice,
+    );
     this.baseline = baseline;
     this.covered.add(baseline);
-    this.strategies.learn(undisturbedOutcome(this.written.undisturbed, { ...baseline, failures: [], moments }));
+    this.rota.learn(undisturbedOutcome(this.written.undisturbed, { ...baseline, failures: [], moments }));
     this.triage.graceNs = graceNs;
     return budget;
   }
@@ -121,14 +154,19 @@ export class Search {
   /** Runs the schedules of `seeds`, and awaits `found` for each finding. */
   async run(given: Budget, seeds: { readonly from: number; readonly count: number }, found: Found): Promise<void> {
     const { baseline, length, triage } = this;
-    const budget = baseline?.inventory === undefined || given.application !== undefined ? given
-      : { ...given, cluster: withInventory(given.cluster, baseline.inventory) };
+    const budget =
+      baseline?.inventory === undefined || given.application !== undefined
+        ? given
+        : { ...given, cluster: withInventory(given.cluster, baseline.inventory) };
     const series = new Series(this.written, budget, baseline);
     const end = seeds.from + seeds.count;
-    this.firstSeed = seeds.from;
-    triage.begin(budget, found);
-    if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.undisturbed, bugs: triage.bugs }, baseline);
-    const opening = this.isAimed(budget) ? this.strategies.openingRunsOf(budget) : 0;
+    triage.begin(budget, (finding) => {
+      this.counts.found(finding.run);
+      return found(finding);
+    });
+    if (baseline !== undefined)
+      await this.examineUndisturbed({ ...this.written.undisturbed, bugs: triage.bugs }, baseline);
+    const opening = this.rota.openingRunsOf(budget);
     for (let from = seeds.from, generation = opening > 0 ? -1 : 0; from < end && !this.isOver(); generation++) {
       const isFine = this.hidesInterleavings && isFineGeneration(generation);
       const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
@@ -143,6 +181,13 @@ export class Search {
       from = (outcomes.at(-1)?.schedules.at(-1)?.seed ?? end) + 1;
     }
     await triage.end();
+    const { doubt } = this.counts;
+    if (doubt === undefined || triage.findings.length > 0) return;
+    triage.undecided.addOfSearch(
+      doubt.check,
+      doubt.trial,
+      Array.from({ length: this.runs }, (_, run) => seeds.from + run),
+    );
   }
 
   private async fineSeries(budget: Budget): Promise<Series | undefined> {
@@ -158,39 +203,30 @@ export class Search {
     return this.triage.examine([undisturbedOutcome(alone, verdict)], this.runs, true);
   }
 
-  private learn({ schedules, verdict }: Outcome, budget: Budget): void {
+  private learn({ schedules, verdict, trial }: TrialOutcome, budget: Budget): void {
     this.covered.add(verdict);
-    this.strategies.learn({ schedules, verdict });
+    this.rota.learn({ schedules, verdict });
+    this.counts.add({ schedules, verdict }, trial);
     this.length.saw(schedules.length, verdict.series?.hasRecovered === false);
     const telling = verdict.caveats?.filter((caveat) => isTelling(caveat, budget)) ?? [];
     this.caveats = mergeCaveats([...this.caveats, ...telling]);
     this.hidesInterleavings ||= verdict.hidesInterleavings === true;
-    for (const { steps } of schedules) {
-      const crashes = steps.flatMap((step) => aimOf(step) ?? []).some(testsSyncs) ? ['aimed-crashes'] : [];
-      for (const key of new Set([...steps.flatMap((step) => variationOf(step) ?? []), ...crashes])) {
-        this.varied[key] = (this.varied[key] ?? 0) + 1;
-      }
-    }
     this.runs += schedules.length;
     this.trials++;
   }
 
-  private isAimed({ application }: Budget): boolean {
-    return this.options.unguided !== true && application?.hasPrograms === true && application.targets.length > 0;
-  }
-
   /** Returns the outcomes in the order of their seeds. With `stopAtFirst` the first new failure is the last. */
-  private async runGeneration(series: Series, from: number, until: number): Promise<Outcome[]> {
-    const outcomes: Outcome[] = [];
+  private async runGeneration(series: Series, from: number, until: number): Promise<TrialOutcome[]> {
+    const outcomes: TrialOutcome[] = [];
     const { budget } = series;
-    const propose = this.strategies.planner(series, this.firstSeed, this.length.count > 1);
-    const probes = { ...this.strategies.probes(series), features: true } as const;
+    const propose = this.rota.deal(series, from, until, this.length.count > 1);
+    const probes = { ...this.rota.probes(series), features: true, effects: true, isTimed: true } as const;
     let next = from;
     let failedAt = Infinity;
     const work = async (): Promise<void> => {
       while (next < Math.min(until, failedAt) && !this.isOver()) {
         let seed = next;
-        const last = next = Math.min(next + (series.isPossible ? this.length.count : 1), until);
+        const last = (next = Math.min(next + (series.isPossible ? this.length.count : 1), until));
         const isWanted = (): boolean => seed < failedAt && !this.isOver();
         // A trial that ends early leaves its other schedules to a new one.
         while (seed < last) {
@@ -198,7 +234,7 @@ export class Search {
           const verdict = await this.runner.verdictOf(trial, { phases, isWanted, ...probes });
           if (verdict === undefined) return;
           const done = schedules.slice(0, verdict.series?.schedules ?? 1);
-          outcomes.push({ schedules: done, verdict });
+          outcomes.push({ schedules: done, verdict, trial });
           if (this.options.stopAtFirst === true && this.triage.isNew(verdict)) failedAt = Math.min(failedAt, seed);
           done.forEach(() => this.host.ran());
           seed += done.length;
@@ -206,9 +242,10 @@ export class Search {
       }
     };
     // A pool reorders its queue, and would make costly runs that lie behind the first failure.
-    const keepsOrder = this.options.stopAtFirst === true && this.strategies.openingRunsOf(budget) > 0;
+    const keepsOrder = this.options.stopAtFirst === true && this.rota.openingRunsOf(budget) > 0;
     await Promise.all(Array.from({ length: keepsOrder ? this.runner.atOnce : this.runner.waiting }, work));
-    return outcomes.filter(({ schedules }) => schedules[0]!.seed <= failedAt)
+    return outcomes
+      .filter(({ schedules }) => schedules[0]!.seed <= failedAt)
       .sort((a, b) => a.schedules[0]!.seed - b.schedules[0]!.seed);
   }
 
@@ -217,14 +254,15 @@ export class Search {
   }
 }
 
-const undisturbedOutcome = (alone: Trial, verdict: Verdict): Outcome =>
-  ({ verdict, schedules: [{ seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined }] });
+const undisturbedOutcome = (alone: Trial, verdict: Verdict): Outcome => ({
+  verdict,
+  schedules: [{ seed: 0, plan: [], steps: [], placed: [], drawn: 0, alone, together: undefined }],
+});
 
 /** Whether a caveat of a run with drawn faults says something about the scenario. */
-function isTelling({ missedTarget, subjects, detail }: CaveatGroup, { steps }: Budget): boolean {
-  // The run without faults has shown whether the maintenance works.
-  if (missedTarget === undefined) return !/^maintenance \d+ of workload /.test(detail);
-  // A drawn fault often meets a stopped container, or a workload that has ended. The user's own may be misspelt.
-  const isOfWorkload = subjects.every((subject) => subject.startsWith('running workload '));
-  return steps.length > 0 && missedTarget !== 'stopped' && !isOfWorkload;
+function isTelling({ kind, missedTarget, subjects }: CaveatGroup, { steps }: Budget): boolean {
+  // The run without faults has shown whether a workload's maintenance works. A drawn fault may meet an ended workload.
+  if (kind === 'no-effect' && subjects.every((subject) => WORKLOAD_SUBJECT.test(subject))) return false;
+  // A drawn fault often meets a stopped container. The user's own may be misspelt.
+  return missedTarget === undefined || (steps.length > 0 && missedTarget !== 'stopped');
 }

@@ -1,5 +1,5 @@
 import { ScenarioText, readBudget, scenarioOf, scheduleStepOf } from '@netreel/scenario';
-import { clusterOf, repairs } from '@netreel/schedules';
+import { clusterOf, drawPlan, isSeed, repairs } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
 import { type Verdict, runJob } from '@netreel/trials';
 import { SearchedScenario } from './searched-scenario.js';

@@ -1,5 +1,5 @@
 // Several fault schedules run in sequence in one trial, because the set-up is most of a trial's cost. Each schedule
-// gets the recovery time that it would get alone, and switches to its own seed at its first fault.
+// gets the recovery time that it would get alone, and switches to its own seed before its first fault.
 
 import {
   type Budget,
@@ -29,6 +29,8 @@ export interface Schedule {
   readonly strategy?: string;
   /** Its faults, commands and seeds, as in a trial of its own. */
   readonly steps: readonly ScheduleStep[];
+  /** The same as the whole trial has them. */
+  readonly placed: readonly ScheduleStep[];
   /** The number of faults and commands in the schedule. */
   readonly drawn: number;
   /** A trial with this schedule only. */
@@ -109,10 +111,11 @@ export class Series {
     for (let seed = from; seed < until; seed++) {
       const { plan, strategy } = propose(seed, seed === from);
       const drawn = scheduleOf({ ...budget, cluster }, plan);
-      const first = drawn[0]?.at ?? budget.between[0];
+      const seedAt = seedTimeOf(budget, drawn, seed === from);
       // An aimed schedule has the seeds of its parent.
-      const own: ScheduleStep[] = drawn.some(isSeed) ? drawn : [{ type: 'seed', at: first, seed }, ...drawn];
-      all.push(...own.map((step) => shifted(step, laterNs)));
+      const own: ScheduleStep[] = drawn.some(isSeed) ? drawn : [{ type: 'seed', at: seedAt, seed }, ...drawn];
+      const placed = own.map((step) => shifted(step, laterNs));
+      all.push(...placed);
       // The schedules of an application undo themselves.
       const needsRepairs = budget.application === undefined;
       if (needsRepairs) cluster = clusterAfter(cluster, drawn.filter(isCommand));
@@ -124,12 +127,13 @@ export class Series {
       const steps = all.length;
       const together = (): Trial | undefined =>
         steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until);
-      // `together` is built lazily: only the last schedule and failed ones need it.
+      // `together` is built lazily: only a failed schedule needs it.
       schedules.push({
         seed,
         plan,
         ...(strategy !== undefined && { strategy }),
         steps: own,
+        placed,
         drawn: own.filter((step) => !isSeed(step)).length,
         alone,
         get together() {
@@ -138,8 +142,8 @@ export class Series {
       });
       phases.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }
-    const { alone, together = alone } = schedules.at(-1)!;
-    return { schedules, trial: together, phases: this.isPossible ? phases : [] };
+    const trial = this.trial(bugs, all, budget.between[0] + laterNs);
+    return { schedules, trial, phases: this.isPossible ? phases : [] };
   }
 
   /** Builds a trial whose last wait ends at `until`. */
@@ -160,6 +164,12 @@ export class Series {
       ...(this.interleaving && { interleaving: this.interleaving }),
     };
   }
+}
+
+/** An application follows the seed from the start of its work. A cluster idles until its first fault. */
+function seedTimeOf({ application, between }: Budget, drawn: readonly ScheduleStep[], isFirst: boolean): SimTime {
+  if (application === undefined) return drawn[0]?.at ?? between[0];
+  return isFirst ? application.workAt : between[0];
 }
 
 /** Rounds up to whole seconds, which keeps written scenarios readable. */

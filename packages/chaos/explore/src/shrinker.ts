@@ -2,6 +2,7 @@
 
 import {
   type Budget,
+  type ScheduleStep,
   type Shrinking,
   type Trial,
   aimOf,
@@ -12,6 +13,7 @@ import {
   isFault,
   isSeed,
   shrunk,
+  variationOf,
   withFewerBugs,
 } from '@netreel/schedules';
 import type { Failure } from '@netreel/trials';
@@ -80,12 +82,16 @@ export class Shrinker {
   /** Rounding must not move a fault of an application into the set-up or the quiet phase. */
   private boundsOf({ meanwhile }: Trial): (candidate: Trial) => boolean {
     if (this.budget?.application === undefined) return () => true;
-    const from = Math.min(this.budget.between[0], ...meanwhile.map(({ at }) => at));
-    const to = Math.max(this.budget.application.healedAt, ...meanwhile.map(endOf));
+    // A seed or a variation is never moved, and may come before the first fault.
+    const isBound = (step: ScheduleStep): boolean => !isSeed(step) && variationOf(step) === undefined;
+    const from = Math.min(this.budget.between[0], ...meanwhile.filter(isBound).map(({ at }) => at));
+    const to = Math.max(this.budget.application.healedAt, ...meanwhile.filter(isBound).map(endOf));
     return (candidate) =>
-      candidate.meanwhile.every(
-        (step) => step.at >= from && endOf(step) <= to && !(isCommand(step) && step.undo && step.undo.at <= step.at),
-      );
+      candidate.meanwhile
+        .filter(isBound)
+        .every(
+          (step) => step.at >= from && endOf(step) <= to && !(isCommand(step) && step.undo && step.undo.at <= step.at),
+        );
   }
 
   /** An aimed fault misses once an earlier one is gone. So it is aimed again, in a run without the earlier one. */

@@ -8,7 +8,9 @@ export interface TargetChoice {
   readonly targets: readonly Resident[];
   /** The running containers that are no targets, with the reason of each. */
   readonly spared: ReadonlyMap<Resident, string>;
-  /** The hosts that have a spared container, or a command that runs in the background. */
+  /** The containers in which a command of the scenario goes on, which no restart would bring back. */
+  readonly occupied: ReadonlySet<Resident>;
+  /** The hosts that have one of those, a spared container, or a command that runs in the background. */
   readonly sparedHosts: ReadonlySet<string>;
 }
 
@@ -18,6 +20,8 @@ export interface TargetBounds {
   readonly hosts: readonly string[];
   /** The outside services, which `named` may have too. */
   readonly outside?: readonly string[];
+  /** The containers that listen on a port, or have passed a health check. */
+  readonly servers: readonly string[];
 }
 
 /** Sorts the containers of a scenario with these steps. A name that fits none is a mistake in `source`. */
@@ -25,7 +29,7 @@ export function chooseTargets(
   source: ScenarioSource,
   steps: readonly Step[],
   residents: readonly Resident[],
-  { named, hosts, outside = [] }: TargetBounds,
+  { named, hosts, servers, outside = [] }: TargetBounds,
 ): TargetChoice {
   const running = residents.filter(({ isRunning }) => isRunning);
   named?.forEach((name, place) => {
@@ -40,7 +44,7 @@ export function chooseTargets(
   const commands = steps.filter((step) => step.kind === 'command');
   const reasonOf = (resident: Resident): string | undefined => {
     if (!resident.isRunning) return 'ends by itself';
-    if (commands.some((step) => runsIn(step, resident))) return 'runs a workload or a command of the scenario';
+    if (commands.some((step) => hostsWorkload(resident, step))) return 'runs a workload';
     if (named?.some((name) => isNamed(resident, name)) === false) return 'not in explore.targets';
     if (!hosts.includes(resident.host)) return 'not on explore.hosts';
     if (named !== undefined) return undefined;
@@ -54,10 +58,16 @@ export function chooseTargets(
     }),
   );
   const left = residents.filter((each) => !spared.has(each));
-  const read = named !== undefined ? [] : left.filter((each) => commands.some((step) => addresses(step, 'logs', each)));
-  if (read.length < left.length) for (const each of read) spared.set(each, 'a step reads its log');
-  const sparedHosts = new Set([...spared.keys(), ...commands.filter(lasts)].map(({ host }) => host));
-  return { targets: left.filter((each) => !spared.has(each)), spared, sparedHosts };
+  const occupied = new Set(running.filter((each) => commands.some((step) => runsIn(step, each))));
+  // A client of the scenario gets faults only if nothing else can.
+  const clients = left.filter((each) => occupied.has(each) && !servers.includes(each.reference));
+  if (named === undefined && clients.length < left.length + outside.length)
+    for (const each of clients) spared.set(each, 'a client of the scenario');
+  const rest = left.filter((each) => !spared.has(each));
+  const read = named !== undefined ? [] : rest.filter((each) => commands.some((step) => addresses(step, 'logs', each)));
+  if (read.length < rest.length) for (const each of read) spared.set(each, 'a step reads its log');
+  const sparedHosts = new Set([...spared.keys(), ...occupied, ...commands.filter(lasts)].map(({ host }) => host));
+  return { targets: rest.filter((each) => !spared.has(each)), spared, occupied, sparedHosts };
 }
 
 /** `name` is a container, a service, a task's slot, or a label as `KEY=VALUE`. */
@@ -71,9 +81,8 @@ const lasts = ({ background, abreast, brief }: CommandStep): boolean => backgrou
 export const hostsWorkload = ({ host, names }: Resident, step: CommandStep): boolean =>
   step.workload !== undefined && host === step.host && names.includes(step.workload.container);
 
-/** Whether a command leaves a process in the container, which no restart would bring back. */
+/** Whether a command leaves a process in the container. */
 function runsIn(step: CommandStep, resident: Resident): boolean {
-  if (hostsWorkload(resident, step)) return true;
   return (
     (lasts(step) || /\bexec\s+(?:-\S+\s+)*(?:-[it]*d[it]*|--detach)\s/.test(step.command))
     && addresses(step, 'exec', resident)

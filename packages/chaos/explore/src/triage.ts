@@ -288,7 +288,8 @@ export class Triage {
   }
 
   private async add(found: Finding): Promise<void> {
-    const finding = await this.located(found);
+    const isOfProgram = this.budget?.application?.hasPrograms === true;
+    const finding: Finding = { ...(await this.located(found)), ...(isOfProgram && { isOfProgram }) };
     this.findings.push(finding);
     await this.found(finding);
   }

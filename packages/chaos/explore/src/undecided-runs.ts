@@ -52,6 +52,11 @@ export class UndecidedRuns {
     }
   }
 
+  /** The search as a whole is undecided. `seeds` are those of all its schedules. */
+  addOfSearch(first: UndecidedCheck, trial: Trial, seeds: readonly number[]): void {
+    this.tallies.set('', { first, trial, seeds: new Set(seeds), needsNoFault: false, isFailing: this.failsUndecided });
+  }
+
   /** The first trial of each group, in the order of the summary. */
   get trials(): readonly Trial[] {
     return [...this.tallies.values()].map(({ trial }) => trial);

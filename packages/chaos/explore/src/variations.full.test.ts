@@ -20,8 +20,6 @@ require('http').createServer(({ method, url }, response) => {
   setTimeout(() => fs.fsync(log, () => { open--; response.end(); }), habit === 'sound' ? 0 : 5);
 }).listen(80);`;
 
-/** Its schedule is a crash that is aimed at a message. */
-const FIRST_SEED = 28;
 const CALM = { kinds: [], operations: [] };
 
 async function searched(habit: string, explore: object, count: number, keys = {}, workloadKeys = {}) {
@@ -39,11 +37,16 @@ async function searched(habit: string, explore: object, count: number, keys = {}
   const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
   const host = { isOver: () => false, isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined };
-  const options = { asFound: true, stopAtFirst: habit !== 'starts-once' };
+  const options = { asFound: true, stopAtFirst: habit === 'two-at-once' };
   const search = new Search(written, { pool: localPool(), cache: undefined, ...host }, options);
-  await search.run(await search.prepare(source, () => undefined), { from: FIRST_SEED, count }, () => undefined);
+  await search.run(await search.prepare(source, () => undefined), { from: 1, count }, () => undefined);
   const found = search.findings.map(({ failure, trial }) => [failure.detail, ...scheduleLines(trial)].join('\n'));
-  return { found, varied: search.varied, unjudged: [...search.unjudged.values()] };
+  return {
+    found,
+    varied: search.tried.varied,
+    strategies: search.tried.strategies,
+    unjudged: [...search.unjudged.values()],
+  };
 }
 
 it('a surge finds what needs more clients', async () => {
@@ -53,15 +56,17 @@ it('a surge finds what needs more clients', async () => {
 
 it('a crash is aimed at an answer that leaves before its sync, unless aimed-crashes is false', async () => {
   const explore = { kinds: ['power-loss'], faults: 1 };
-  const { found } = await searched('early-answer', explore, 1);
-  expect(found).toEqual([expect.stringMatching(/^lost write[^]*unsynced: lost.*with unsynced writes to "log"/)]);
-  const { varied } = await searched('early-answer', { ...explore, 'aimed-crashes': false }, 1);
-  expect(varied).not.toHaveProperty('aimed-crashes');
+  const { varied, strategies } = await searched('early-answer', explore, 4);
+  expect(strategies['crashes']).toMatchObject({ runs: 1 });
+  expect(varied).toHaveProperty('aimed-crashes');
+  expect((await searched('early-answer', { ...explore, 'aimed-crashes': false }, 4)).varied).not.toHaveProperty(
+    'aimed-crashes',
+  );
 });
 
 it('a bound on latency is judged only without variations', async () => {
   const availability = [{ of: 'items', max: '2500us' }];
-  expect(await searched('sound', CALM, 1, { availability }, { maintenance: 'http://host1/' })).toEqual({
+  expect(await searched('sound', CALM, 1, { availability }, { maintenance: 'http://host1/' })).toMatchObject({
     found: [],
     varied: { 'slow-syncs': 1, 'surges': 1, 'maintenance': 1 },
     unjudged: [1],

@@ -1,27 +1,30 @@
 // What a search may vary in a scenario beside its faults, and what it leaves unjudged in such runs.
 
-import type { ExploreShape } from '@netreel/scenario';
-import { type Moment, type Trial, type Variations, variationOf } from '@netreel/schedules';
+import type { SimTime } from '@netreel/sim';
+import { type Trial, type Variations, variationOf } from '@netreel/schedules';
 import { type Failure, type Resident, TIMED_OUT, type Verdict, isSame } from '@netreel/trials';
 import { STORM_CHECK } from '@netreel/views';
-import type { Step } from '@netreel/world';
+import type { ApplicationFacts } from './application-facts.js';
 import { type TargetChoice, hostsWorkload, isNamed } from './targets.js';
 
-/** `moments` are those of the run without faults. */
+/** Faults begin at `from`. A workload that has ended by then gets no further load. */
 export function variationsOf(
-  stated: ExploreShape,
-  steps: readonly Step[],
-  { targets, spared }: TargetChoice,
-  moments: readonly Moment[],
+  { stated, steps, moments, span }: ApplicationFacts,
+  { targets, spared, occupied }: TargetChoice,
+  from: SimTime,
 ): Variations {
   const checked = steps.filter((step) => step.kind === 'command').filter(({ workload }) => workload?.bounds);
-  const workloads = checked.map(({ workload }) => ({ name: workload!.name, ...workload!.bounds! }));
-  // An embedded database runs in the container of its workload.
-  const hasWorkload = (each: Resident): boolean =>
-    checked.some((step) => hostsWorkload(each, step))
+  const all = checked.flatMap(({ workload }) => {
+    const work = span.workloads[workload!.name];
+    return work === undefined ? [] : { name: workload!.name, work, ...workload!.bounds! };
+  });
+  const workloads = all.filter(({ work }) => work[1] > from);
+  // An embedded database runs in the container of its workload or its command.
+  const hasClients = (each: Resident): boolean =>
+    (occupied.has(each) || checked.some((step) => hostsWorkload(each, step)))
     && stated.targets?.some((name) => isNamed(each, name)) !== false
     && stated.hosts?.includes(each.host) !== false;
-  const containers = [...targets, ...[...spared.keys()].filter(hasWorkload)];
+  const containers = [...targets, ...[...spared.keys()].filter(hasClients)];
   const namesOf = (residents: readonly Resident[]): string[] => [...new Set(residents.map((each) => each.reference))];
   const syncs = moments.some(({ isSync }) => isSync);
   return {
@@ -30,6 +33,9 @@ export function variationsOf(
     'surges': workloads.filter(({ clients }) => stated.surges && clients > 0),
     'maintenance': workloads.filter(({ maintenance }) => stated.maintenance && maintenance > 0),
     'subscribers': workloads.filter(({ feed }) => stated.subscribers && feed),
+    // A later step may count on the operations that the file gives a workload.
+    'shapes':
+      (stated.shapes ?? !span.hasFinalSteps) ? all.filter(({ shape, work }) => shape && work[1] > span.from) : [],
   };
 }
 
@@ -51,7 +57,7 @@ export const withoutVariations = (trial: Trial): Trial => ({
 /** A correct program may exceed a bound on latency or rate under a variation, which may also keep a check undecided. */
 export function withBoundsUnjudged(verdict: Verdict): Verdict {
   const isBound = (failure: Failure): boolean =>
-    failure.kind === 'availability'
+    (failure.kind === 'availability' && failure.isOfTests !== true)
     || failure.check === STORM_CHECK
     || failure.isUndecided === true
     || isSame(failure, TIMED_OUT);

@@ -2,11 +2,14 @@
 
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
+import { threadCpuMs, withCpuTime } from './cpu-time.js';
 import type { Job, Report } from './job.js';
 import { runTrial } from './trial.js';
 
-export function runJob({ scenario, files, ...options }: Job): Report {
-  return orRefused(() => runTrial(scenarioOf(new ScenarioData(scenario, files)), options));
+export function runJob(job: Job): Report {
+  const sinceMs = threadCpuMs();
+  const report = orRefused(() => runTrial(scenarioOf(new ScenarioData(job.scenario, job.files)), job));
+  return withCpuTime(job, report, threadCpuMs() - sinceMs);
 }
 
 export function orRefused<T>(work: () => T): T | { readonly refused: string } {

@@ -37,6 +37,8 @@ export interface Failure extends FailureSignature {
   readonly logs?: readonly string[];
   /** Set for an undecided check that is not tolerated. A drill judges it as a failure, and a search does not. */
   readonly isUndecided?: true;
+  /** For the availability of a test service: too many of its runs have failed. */
+  readonly isOfTests?: true;
 }
 
 export interface UndecidedCheck extends Doubt, Pick<Failure, 'check' | 'detail' | 'anomaly'> {}
@@ -68,6 +70,8 @@ export interface Verdict extends Seen {
   /** For a run of a drill: the id of each real image that it looked up, and the wall time of a set-up that it made. */
   readonly imageIds?: readonly (readonly [name: string, id: string])[];
   readonly setupMs?: number;
+  /** For a job that is timed, without a set-up that it shares with others. */
+  readonly cpuMs?: number;
   /** The wall time that `init` took before a set-up which continues its start. */
   readonly initMs?: number;
   /** What the verdict does not cover; absent for nothing. */
@@ -106,7 +110,7 @@ export function verdictOf(
   const steps = checks
     .filter(({ held }) => !held)
     .flatMap(byAnomaly)
-    .map(({ name, kind = 'step', step, detail, at = until, anomaly, undecided }): Failure => {
+    .map(({ name, kind = 'step', step, detail, at = until, anomaly, undecided, isOfTests }): Failure => {
       const result = results.find(({ index }) => index + 1 === step);
       return {
         check: name,
@@ -117,6 +121,7 @@ export function verdictOf(
         isStep: true,
         ...(anomaly && { anomaly }),
         ...(undecided && { isUndecided: true }),
+        ...(isOfTests && { isOfTests }),
       };
     });
   const lab = judgements

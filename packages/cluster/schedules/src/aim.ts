@@ -5,7 +5,7 @@ import { MICROSECOND, MILLISECOND, RandomStream, type SimTime } from '@netreel/s
 import { GRAIN_NS, pick } from './choice.js';
 import { clippedLength, drawSchedule, faultLength } from './draw.js';
 import { type Moment, testsSyncs } from './moment.js';
-import { type MomentClass, drawFault, kindsFor, undoing } from './patterns.js';
+import { type MomentClass, drawFault, kindsFor, mayHit, undoing } from './patterns.js';
 import { type Budget, type Plan, planOf } from './plan.js';
 import {
   type FaultStep,
@@ -17,7 +17,6 @@ import {
   variationOf,
 } from './step.js';
 
-const ORDER = ['kill', 'power-loss', 'blackout', 'freeze', 'isolate', 'cut-from-peers', 'deaf-or-mute', 'reset', 'lag'];
 /** Where the strike lies: before the moment, before any answer, or when one from the same host has come. */
 const OFFSETS_NS = [-MICROSECOND, MICROSECOND, 100 * MICROSECOND, 100 * MICROSECOND];
 /** The most random faults behind the strike. */
@@ -88,8 +87,8 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): FaultSt
   // What a client does is the moment to hit a server. The other moments concern the disk of their own container.
   const target = own ?? (classOf(moment) === 'usual' ? pick(stream, application.targets) : undefined);
   if (target === undefined) return undefined;
-  const patterns = [...kindsFor(budget.kinds, budget.cluster.hosts.length, application)]
-    .sort((a, b) => ORDER.indexOf(a.name) - ORDER.indexOf(b.name))
+  const patterns = kindsFor(budget.kinds, budget.cluster.hosts.length, application)
+    .filter((pattern) => mayHit(pattern, target))
     .filter(({ isHostWide }) => !isHostWide || application.ownHosts.includes(target.host))
     .flatMap((pattern) => Array.from({ length: pattern.aims?.[classOf(moment)] ?? 0 }, () => pattern));
   if (patterns.length === 0) return undefined;

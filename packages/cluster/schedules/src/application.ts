@@ -8,6 +8,8 @@ export interface Target {
   /** Its name in a fault: the container's, or `SERVICE.SLOT` for a task. */
   readonly name: string;
   readonly host: string;
+  /** A command of the scenario runs in it, which no restart would bring back. */
+  readonly mustRun?: true;
 }
 
 /** The group of a workload, all of whose members are targets. */
@@ -24,6 +26,8 @@ export interface ClockBounds {
 
 export interface VariedWorkload extends LoadBounds {
   readonly name: string;
+  /** When its clients work, from their start on. */
+  readonly work: readonly [from: SimTime, to: SimTime];
 }
 
 /** The containers or the workloads of each variation, by its key under `explore`. */
@@ -33,6 +37,7 @@ export interface Variations {
   readonly 'surges': readonly VariedWorkload[];
   readonly 'maintenance': readonly VariedWorkload[];
   readonly 'subscribers': readonly VariedWorkload[];
+  readonly 'shapes': readonly VariedWorkload[];
 }
 
 /** Present in the budget of a scenario that judges an application, and not only Docker's tables. */
@@ -43,6 +48,10 @@ export interface Application {
   readonly groups?: readonly TargetGroup[];
   /** The hosts that have targets and nothing else. Only these lose power, pause or restart their engine. */
   readonly ownHosts: readonly string[];
+  /** Each run's seed holds from here on. */
+  readonly workAt: SimTime;
+  /** When the set-up's last command ends. Absent if a search cannot draw the set-up anew. */
+  readonly setUpEndsAt?: SimTime;
   /** Every fault has ended by then, and the operations are undone. */
   readonly healedAt: SimTime;
   /** Whether it has programs of the user's. Their disks forget at a power loss, and faults are aimed at them. */

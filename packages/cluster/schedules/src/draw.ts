@@ -6,8 +6,15 @@ import { clusterAfter } from './cluster.js';
 import { OPERATIONS } from './operations.js';
 import { type Pattern, drawFault, newsKinds } from './patterns.js';
 import { type Action, type Budget, type Plan, drawPlan } from './plan.js';
-import { type CommandStep, type FaultStep, type ScheduleStep, type WrittenStep, faultStep, inOrderOfTime,
-  isCommand } from './step.js';
+import {
+  type CommandStep,
+  type FaultStep,
+  type ScheduleStep,
+  type WrittenStep,
+  faultStep,
+  inOrderOfTime,
+  isCommand,
+} from './step.js';
 
 /** One operation in this many is typed by two clients at once. */
 const RACING_ONE_IN = 5;
@@ -21,12 +28,16 @@ export function drawSchedule(budget: Budget, seed: number): ScheduleStep[] {
 
 export function scheduleOf(budget: Budget, plan: Plan): ScheduleStep[] {
   const operations: ScheduleStep[][] = [];
+  const undoneAt = undoTimeOf(budget, plan);
   let { cluster } = budget;
   /** Drawn, but later than the current action. */
   let pending: CommandStep[] = [];
   for (const action of inOrderOfTime(plan)) {
-    cluster = clusterAfter(cluster, pending.filter(({ at }) => at <= action.at));
-    const steps = stepsOf(action, { ...budget, cluster });
+    cluster = clusterAfter(
+      cluster,
+      pending.filter(({ at }) => at <= action.at),
+    );
+    const steps = stepsOf(action, { ...budget, cluster }, undoneAt);
     operations.push(steps);
     pending = inOrderOfTime([...pending.filter(({ at }) => at > action.at), ...steps.filter(isCommand)]);
   }
@@ -34,8 +45,15 @@ export function scheduleOf(budget: Budget, plan: Plan): ScheduleStep[] {
   return inOrderOfTime([...faults, ...operations.flat()]);
 }
 
+/** All operations are undone at one moment, so each host undoes them in one line, the last one first. */
+const undoTimeOf = ({ application }: Budget, plan: Plan): SimTime =>
+  Math.max(
+    application?.healedAt ?? 0,
+    ...plan.flatMap((action) => ('operation' in action ? action.at + COMMAND_NS : [])),
+  );
+
 /** None for a pattern, which is drawn when all commands are known. */
-function stepsOf(action: Action, budget: Budget): ScheduleStep[] {
+function stepsOf(action: Action, budget: Budget, undoneAt: SimTime): ScheduleStep[] {
   if ('step' in action) return [action.step];
   if ('own' in action) return [ownStepOf(action, budget)];
   if ('fault' in action || !OPERATIONS[action.operation].isPossible(budget)) return [];
@@ -46,7 +64,6 @@ function stepsOf(action: Action, budget: Budget): ScheduleStep[] {
   return [...racing, ...typed].map(([afterNs, host, line, undo]): CommandStep => {
     if (healedAt === undefined) return { type: 'command', at: action.at + afterNs, host, line };
     const at = Math.min(action.at + afterNs, Math.max(action.at, healedAt - COMMAND_NS));
-    const undoneAt = Math.max(healedAt, at + COMMAND_NS);
     return { type: 'command', at, host, line, ...(undo !== undefined && { undo: { at: undoneAt, line: undo } }) };
   });
 }
@@ -74,13 +91,21 @@ export function clippedLength(lengthNs: number, at: SimTime, { application }: Bu
 const hostOf = (step: ScheduleStep): string => (isCommand(step) ? step.host : '');
 
 /** A fault does most while something changes, so three in four are aimed at a command. */
-function faultOf(action: Extract<Action, { fault: Pattern }>, budget: Budget,
-  operations: readonly (readonly ScheduleStep[])[]): FaultStep {
+function faultOf(
+  action: Extract<Action, { fault: Pattern }>,
+  budget: Budget,
+  operations: readonly (readonly ScheduleStep[])[],
+): FaultStep {
   const { fault, victims, at, seed } = action;
   const stream = new RandomStream(seed, 'explore/fault');
   const lengthNs = faultLength(stream, budget);
-  const step = (from: number, hosts: readonly string[], ns: number): FaultStep => faultStep(budget.faultKinds, from,
-    drawFault(fault, stream, budget, { ...action, victims: hosts }), clippedLength(ns, from, budget));
+  const step = (from: number, hosts: readonly string[], ns: number): FaultStep =>
+    faultStep(
+      budget.faultKinds,
+      from,
+      drawFault(fault, stream, budget, { ...action, victims: hosts }),
+      clippedLength(ns, from, budget),
+    );
   const commands = operations.flat();
   if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
   const reordering = 'overtakes' in fault ? overtaking(stream, budget, operations) : undefined;
@@ -88,17 +113,28 @@ function faultOf(action: Extract<Action, { fault: Pattern }>, budget: Budget,
   const command = pick(stream, commands);
   const host = hostOf(command);
   // It strikes in the middle of the command, soon after it, covers it, covers only it, or ends just after it.
-  const [offsetNs, ns] = pick<Range>(stream, [[GRAIN_NS, lengthNs], [pause(stream, 7), lengthNs],
-    [-inGrains(stream, [0, lengthNs]), lengthNs], [0, Math.min(lengthNs, clamped(SECOND, budget.lastingNs))],
-    [pause(stream, 4) - lengthNs, lengthNs]]);
-  return step(clamped(command.at + offsetNs, budget.between),
-    stream.chance(1, 2) && budget.hosts.includes(host) ? [host] : victims, ns);
+  const [offsetNs, ns] = pick<Range>(stream, [
+    [GRAIN_NS, lengthNs],
+    [pause(stream, 7), lengthNs],
+    [-inGrains(stream, [0, lengthNs]), lengthNs],
+    [0, Math.min(lengthNs, clamped(SECOND, budget.lastingNs))],
+    [pause(stream, 4) - lengthNs, lengthNs],
+  ]);
+  return step(
+    clamped(command.at + offsetNs, budget.between),
+    stream.chance(1, 2) && budget.hosts.includes(host) ? [host] : victims,
+    ns,
+  );
 }
 
 /** Delays the gossip about an operation's first command until its last command has overtaken it. */
-function overtaking(stream: RandomStream, budget: Budget, operations: readonly (readonly ScheduleStep[])[]):
-FaultStep | undefined {
-  const spans = operations.filter(({ length }) => length > 1)
+function overtaking(
+  stream: RandomStream,
+  budget: Budget,
+  operations: readonly (readonly ScheduleStep[])[],
+): FaultStep | undefined {
+  const spans = operations
+    .filter(({ length }) => length > 1)
     .map((steps) => ({ host: hostOf(steps[0]!), from: steps[0]!.at, to: steps.at(-1)!.at }))
     .filter(({ host, from, to }) => from < to && budget.hosts.includes(host));
   if (spans.length === 0) return undefined;

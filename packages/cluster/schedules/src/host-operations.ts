@@ -89,6 +89,7 @@ function onPlugin(
 export const hostOperations = {
   'another-network': on(({ drivers }) => drivers, deployment),
   'restart-engine': {
+    graceFrom: 'end',
     isPossible: (scope) => ownHosts(scope).length > 0,
     draw: (stream, scope) =>
       maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))

@@ -30,3 +30,4 @@ export { sweepPlan } from './sweep.js';
 export { type Mix, drawVariations } from './variations.js';
 export { timeText, writtenSchedule, writtenStep } from './written.js';
 export { drawShape } from './shape.js';
+export { laterBudget, overAtOf } from './times.js';

@@ -36,6 +36,8 @@ export interface KnownSite {
 }
 
 export interface Operation {
+  /** Containers get their grace period to stop, and may still take it when the operation is undone. */
+  readonly graceFrom?: 'end';
   isPossible(scope: Scope): boolean;
   draw(stream: RandomStream, scope: Scope): readonly Typed[];
 }

@@ -50,6 +50,10 @@ interface PatternTraits {
   atFileCall?(target: Target): WrittenFault;
   /** It reaches every container of its host. */
   readonly isHostWide?: true;
+  /** It ends the processes of its target. */
+  readonly stopsTarget?: true;
+  /** Containers get their grace period to stop at the fault's start or at its end, and may take all of it. */
+  readonly graceFrom?: 'start' | 'end';
 }
 
 /** One way to draw a fault. */
@@ -91,11 +95,15 @@ export function newsKinds(stream: RandomStream): string[] {
   return NEWS.filter((_, place) => (wanted & (1 << place)) !== 0).flat();
 }
 
+export const mayHit = ({ stopsTarget }: Pattern, { mustRun }: Target): boolean => !(stopsTarget && mustRun);
+
 /** The patterns that are possible in a lab of so many hosts, with this application. */
 export function kindsFor(kinds: readonly Pattern[], hostCount: number, application?: Application): readonly Pattern[] {
   return kinds.filter((kind) => {
     if ('hitsOutside' in kind) return (application?.outside?.length ?? 0) > 0;
-    if ('drawFor' in kind) return application?.targets.length ? kind.needs?.[1](application) ?? true : false;
+    if ('drawFor' in kind) {
+      return application?.targets.some((each) => mayHit(kind, each)) === true && (kind.needs?.[1](application) ?? true);
+    }
     if (kind.isHostWide && application?.ownHosts.length === 0) return false;
     return hostCount > 1 || kind.needsTwoHosts !== true;
   });
@@ -119,8 +127,9 @@ WrittenFault {
     return undoing(pattern.draw(choicesOf(stream, scope, hosts)), scope);
   }
   const { outside = [] } = application;
-  const hasNoFit = pattern.hitsOutside === true && !targets.some((each) => outside.includes(each));
-  const target = pick(stream, hasNoFit ? outside : targets);
+  const possible = pattern.hitsOutside === true ? outside : application.targets.filter((each) => mayHit(pattern, each));
+  const fitting = targets.filter((each) => possible.includes(each));
+  const target = pick(stream, fitting.length > 0 ? fitting : possible);
   const peers = [...new Set(application.targets.map(({ name }) => name))].filter((name) => name !== target.name);
   const hosts = ownHosts.includes(target.host) || ownHosts.length === 0 ? [target.host] : ownHosts;
   const choices = { ...choicesOf(stream, scope, hosts), target, peers, ownHosts, clocks, groups };

@@ -18,6 +18,7 @@ const OUTSIDE = {
 export const PROGRAM_PATTERNS: readonly ProgramPattern[] = [
   {
     name: 'kill',
+    stopsTarget: true,
     weight: 4,
     aims: { usual: 3, file: 1 },
     atFileCall: ({ name }) => ({ kill: name }),
@@ -33,6 +34,8 @@ export const PROGRAM_PATTERNS: readonly ProgramPattern[] = [
   },
   {
     name: 'restart',
+    stopsTarget: true,
+    graceFrom: 'start',
     weight: 3,
     description: 'A container is stopped, and started again later',
     drawFor: ({ target }) => ({ restart: target.name }),

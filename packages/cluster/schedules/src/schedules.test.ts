@@ -10,19 +10,34 @@ import { simplerForms } from './simpler.js';
 import { writtenSchedule } from './written.js';
 
 const hosts = ['host1', 'host2', 'host3'];
-const steps: WrittenStep[] = [{ host1: 'docker run -d --name web --network ov nginx' },
-  { host3: 'docker run -d --name=db redis' }, { wait: '60s' }];
+const steps: WrittenStep[] = [
+  { host1: 'docker run -d --name web --network ov nginx' },
+  { host3: 'docker run -d --name=db redis' },
+  { wait: '60s' },
+];
 const kinds: FaultPattern[] = [
   { name: 'partition', draw: ({ sides }) => ({ partition: sides() }) },
   { name: 'late-news', overtakes: true, draw: ({ gossip }) => ({ delay: '2s', ...gossip() }) },
   { name: 'loss', draw: ({ victim, pick }) => ({ loss: pick(['5%', '80%']), from: [victim] }) },
 ];
-const faultKinds: FaultKind[] = [...['partition', 'delay', 'loss'].map((name) => ({ name, family: 'network' as const })),
-  { name: 'date', family: 'clock', simpler: { date: [], mode: ['kept', 'lost', 'torn'] } }];
-const budget: Budget = { count: [40, 40], between: [10 * SECOND, 40 * SECOND], lastingNs: [SECOND, 20 * SECOND], hosts,
-  kinds, faultKinds, steps: [{ host1: 'docker restart web' }],
+const faultKinds: FaultKind[] = [
+  ...['partition', 'delay', 'loss'].map((name) => ({ name, family: 'network' as const })),
+  { name: 'date', family: 'clock', simpler: { date: [], mode: ['kept', 'lost', 'torn'] } },
+];
+const budget: Budget = {
+  count: [40, 40],
+  between: [10 * SECOND, 40 * SECOND],
+  lastingNs: [SECOND, 20 * SECOND],
+  hosts,
+  kinds,
+  faultKinds,
+  steps: [{ host1: 'docker restart web' }],
   drawStep: (step, at) => ({ type: 'command', at, host: 'host1', line: String(step['host1']) }),
-  operations: [], drivers: [], addresses: {}, cluster: clusterOf(hosts, steps) };
+  operations: [],
+  drivers: [],
+  addresses: {},
+  cluster: clusterOf(hosts, steps),
+};
 
 /** Shrinks `trial` while `fails` says so; counts how often it was asked. */
 function shrink(trial: Trial, fails: (trial: Trial) => boolean): { readonly least: Trial; readonly runs: number } {
@@ -41,10 +56,14 @@ function shrink(trial: Trial, fails: (trial: Trial) => boolean): { readonly leas
 
 describe('a drawn schedule', () => {
   it('keeps a container on the hosts that have its bridge network', () => {
-    const cluster = clusterOf(hosts, [{ host1: 'docker network create lan' }, { host2: 'docker network create lan' },
-      { host1: 'docker run -d --name web --network lan nginx' }]);
+    const cluster = clusterOf(hosts, [
+      { host1: 'docker network create lan' },
+      { host2: 'docker network create lan' },
+      { host1: 'docker run -d --name web --network lan nginx' },
+    ]);
     const drawn = [1, 2, 3, 4].flatMap((seed) =>
-      drawSchedule({ ...budget, kinds: [], steps: [], operations: ['move', 'come-and-go'], cluster }, seed));
+      drawSchedule({ ...budget, kinds: [], steps: [], operations: ['move', 'come-and-go'], cluster }, seed),
+    );
     expect(hosts.filter((host) => writtenSchedule(drawn).some((step) => host in step))).toEqual(['host1', 'host2']);
   });
 
@@ -84,13 +103,21 @@ it('mutations keep most of their parent and stay within the budget', () => {
 });
 
 describe('operations', () => {
-  const drawn = (operations: Budget['operations']): readonly WrittenStep[] => Array.from({ length: 30 }, (_, seed) =>
-    writtenSchedule(drawSchedule({ ...budget, steps: [], kinds: [], operations }, seed))).flat();
+  const drawn = (operations: Budget['operations']): readonly WrittenStep[] =>
+    Array.from({ length: 30 }, (_, seed) =>
+      writtenSchedule(drawSchedule({ ...budget, steps: [], kinds: [], operations }, seed)),
+    ).flat();
 
   it('happen to what the steps of the scenario make, by the lines that made it', () => {
-    expect(clusterOf(hosts, steps)).toEqual({ hosts, services: [], networks: [], containers: [
-      { host: 'host1', name: 'web', line: steps[0]!['host1'], networks: ['ov'] },
-      { host: 'host3', name: 'db', line: steps[1]!['host3'], networks: [] }] });
+    expect(clusterOf(hosts, steps)).toEqual({
+      hosts,
+      services: [],
+      networks: [],
+      containers: [
+        { host: 'host1', name: 'web', line: steps[0]!['host1'], networks: ['ov'] },
+        { host: 'host3', name: 'db', line: steps[1]!['host3'], networks: [] },
+      ],
+    });
     const moves = drawn(['move']);
     expect(moves).toContainEqual(expect.objectContaining({ host1: 'docker rm -f web' }));
     expect(moves).toContainEqual(expect.objectContaining({ host2: steps[0]!['host1'] }));
@@ -111,7 +138,8 @@ describe('shrinking', () => {
       const needed = [5, 19, 33];
       const planted = meanwhile.map((step, place) => ({ ...step, options: { place } }));
       const { least, runs } = shrink({ bugs: [], hosts, steps, meanwhile: planted }, (trial) =>
-        needed.every((place) => trial.meanwhile.some(({ options }) => options?.['place'] === place)));
+        needed.every((place) => trial.meanwhile.some(({ options }) => options?.['place'] === place)),
+      );
       expect(least.meanwhile.map(({ options }) => options?.['place'])).toEqual(needed);
       expect(runs).toBeLessThan(200);
     }
@@ -120,11 +148,18 @@ describe('shrinking', () => {
   it('takes steps and hosts away that have no part in it, and makes times short and round', () => {
     const meanwhile = [faultStep(faultKinds, 17.3e9, { partition: [['host1', 'host2'], ['host3']] }, 12.7e9)];
     const cutsOff = (step: ScheduleStep): boolean => /"host1".*\],\["host3"\]/.test(JSON.stringify(step));
-    const { least } = shrink({ bugs: [], hosts, steps, meanwhile }, (trial) =>
-      trial.meanwhile.some((step) => cutsOff(step) && step.at >= 17 * SECOND)
-        && trial.steps.some((step) => step['host1'] !== undefined));
-    expect({ ...least, meanwhile: writtenSchedule(least.meanwhile) }).toEqual({ bugs: [], hosts: ['host1', 'host3'],
-      steps: [steps[0], steps[2]], meanwhile: [{ at: '20s', fault: { partition: [['host1'], ['host3']], for: '1s' } }] });
+    const { least } = shrink(
+      { bugs: [], hosts, steps, meanwhile },
+      (trial) =>
+        trial.meanwhile.some((step) => cutsOff(step) && step.at >= 17 * SECOND)
+        && trial.steps.some((step) => step['host1'] !== undefined),
+    );
+    expect({ ...least, meanwhile: writtenSchedule(least.meanwhile) }).toEqual({
+      bugs: [],
+      hosts: ['host1', 'host3'],
+      steps: [steps[0], steps[2]],
+      meanwhile: [{ at: '20s', fault: { partition: [['host1'], ['host3']], for: '1s' } }],
+    });
   });
 
   it('finds the bugs that a failure needs; none are left where it needs none', () => {
@@ -144,8 +179,10 @@ describe('shrinking', () => {
 
   it('comes to an end whatever still fails', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const { runs } = shrink({ bugs: [], hosts, steps, meanwhile: drawSchedule(budget, seed) },
-        (trial) => trial.meanwhile.length >= 3);
+      const { runs } = shrink(
+        { bugs: [], hosts, steps, meanwhile: drawSchedule(budget, seed) },
+        (trial) => trial.meanwhile.length >= 3,
+      );
       expect(runs).toBeLessThan(200);
     }
   });

@@ -17,9 +17,10 @@ export function simplerForms(step: ScheduleStep): ScheduleStep[] {
   // At a round time a step is no longer aimed, and a count of file calls would end at another call.
   const { aim, ...unaimed } = step;
   return [
-    ...aim?.calls === undefined ? rounder(step.at).map((at) => ({ ...unaimed, at })) : [],
+    ...(aim?.calls === undefined ? rounder(step.at).map((at) => ({ ...unaimed, at })) : []),
     ...Object.keys(step.keys).flatMap((key) =>
-      simplerUnder(key, step).map((form) => ({ ...step, keys: { ...step.keys, [key]: form } }))),
+      simplerUnder(key, step).map((form) => ({ ...step, keys: { ...step.keys, [key]: form } })),
+    ),
     ...shorter(step.forNs ?? 0).map((forNs) => ({ ...step, forNs })),
   ];
 }
@@ -36,13 +37,16 @@ function simplerUnder(key: string, { kinds, keys }: FaultStep): readonly Json[] 
 
 /** All of `listed` if the value is not among them. */
 const before = (value: Json, listed: readonly Json[]): readonly Json[] =>
-  (listed.includes(value) ? listed.slice(0, listed.indexOf(value)) : listed);
+  listed.includes(value) ? listed.slice(0, listed.indexOf(value)) : listed;
 
 /** A list without one of its members, or with a simpler one. */
 function fewer(list: readonly Json[]): Json[] {
   const without = list.length < 2 ? [] : list.map((_, place) => list.filter((__, each) => each !== place));
-  const inside = list.flatMap((member, place) => (Array.isArray(member) ? fewer(member as readonly Json[]) : [])
-    .map((form) => list.map((each, at) => (at === place ? form : each))));
+  const inside = list.flatMap((member, place) =>
+    (Array.isArray(member) ? fewer(member as readonly Json[]) : []).map((form) =>
+      list.map((each, at) => (at === place ? form : each)),
+    ),
+  );
   return [...without, ...inside];
 }
 

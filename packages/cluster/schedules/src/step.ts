@@ -32,7 +32,7 @@ export interface FaultKind extends FaultTraits {
 }
 
 /** The keys under `explore` that turn variations off. */
-export type VariationName = 'stalls' | 'slow-syncs' | 'surges' | 'maintenance' | 'subscribers';
+export type VariationName = 'stalls' | 'slow-syncs' | 'surges' | 'maintenance' | 'subscribers' | 'shapes';
 
 interface Timed {
   readonly at: SimTime;

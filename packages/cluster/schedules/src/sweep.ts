@@ -5,7 +5,7 @@ import { RandomStream, type SimTime, writeDuration } from '@netreel/sim';
 import type { Target } from './application.js';
 import { GRAIN_NS, inGrains } from './choice.js';
 import { clippedLength } from './draw.js';
-import { type Pattern, drawFault } from './patterns.js';
+import { type Pattern, drawFault, mayHit } from './patterns.js';
 import { type Budget, type Plan, planOf } from './plan.js';
 import { type FaultStep, type WrittenFault, faultStep } from './step.js';
 
@@ -24,7 +24,7 @@ export function sweepPlan(budget: Budget, place: number, seed: number): Plan | u
   const targetsOf = (kind: Pattern): readonly Target[] =>
     'hitsOutside' in kind
       ? (application.outside ?? [])
-      : application.targets.filter(({ host }) => 'drawFor' in kind || hosts.includes(host));
+      : application.targets.filter((each) => ('drawFor' in kind ? mayHit(kind, each) : hosts.includes(each.host)));
   const pair = [...budget.kinds]
     .sort((a, b) => (b.weight ?? 1) - (a.weight ?? 1))
     .flatMap((kind) => targetsOf(kind).map((target) => ({ kind, target })))[place];

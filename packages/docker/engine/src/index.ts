@@ -109,3 +109,4 @@ export { SettingProblem, readDaemonSettings, refusedSetting, swarmObstacle } fro
 export { allocatedConfig } from './ipam/allocated.js';
 export { reservationOwner } from './ipam/reservations.js';
 export { isOfRealImage } from './image/real.js';
+export { stopTimeoutSecondsOf } from './container/stop.js';

@@ -29,6 +29,8 @@ export interface CheckOutcome {
   readonly because?: readonly string[];
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
+  /** For the availability of a test service: too many of its runs have failed. */
+  readonly isOfTests?: true;
   /** Set if the anomaly in `detail` shows neither a failure nor a pass. */
   readonly undecided?: Pick<Doubt, 'reason' | 'remedy'>;
   /** For the check of a workload that passed: what it rests on, also as a sentence. */

@@ -42,6 +42,8 @@ export const exploreShape = z.strictObject({
   surges: flag.default(true).describe('Whether checked workloads get bursts of further clients (default: true)'),
   maintenance: flag.default(true).describe('Whether the maintenance of workloads comes in bursts (default: true)'),
   subscribers: flag.default(true).describe('Whether the readers, deletes and trims of feeds vary (default: true)'),
+  shapes: flag.optional()
+    .describe('Whether the weights, keys and sizes of checked workloads vary (default: unless steps follow the wait)'),
   'aimed-crashes': flag.default(true).describe('Whether power losses are aimed at unsynced writes (default: true)'),
   storms: flag.default(true).describe('Whether a reconnect storm ends its run and is a finding (default: true)'),
   crashes: flag.default(true).describe('Whether crashes of programs are findings (default: true)'),

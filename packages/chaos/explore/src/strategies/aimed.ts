@@ -45,7 +45,8 @@ class Aims implements Strategy {
   learn({ schedules, verdict }: Outcome): void {
     const parent = schedules[0]!.steps;
     // The children of a failed run would only fail again.
-    const moments = verdict.failures.length > 0 ? [] : (verdict.moments ?? []);
+    // Those of a run with another set-up would need other times for their faults.
+    const moments = verdict.failures.length > 0 || schedules[0]!.strategy === 'set-ups' ? [] : (verdict.moments ?? []);
     const aim = parent
       .map(aimOf)
       .filter((each) => each !== undefined)

@@ -15,7 +15,6 @@ it('mutates the plan that reached a rare feature far more often than the others'
   const planner = strategy.planner({ budget, interleaving: undefined });
   const plans = Array.from({ length: 200 }, (_, seed) => planner({ seed: seed + 3, isFirst: true }) ?? []);
   const children = (parent: Plan): number => plans.filter((plan) => plan.some((each) => parent.includes(each))).length;
-  expect(children(rare)).toBeGreaterThan(70);
-  expect(children(rare)).toBeLessThan(130);
-  expect(children(usual)).toBeLessThan(15);
+  expect(children(rare)).toBeGreaterThan(170);
+  expect(children(usual)).toBeLessThan(30);
 });

@@ -32,7 +32,7 @@ class Corpus implements Strategy {
     const groups = FEATURE_KINDS.map((kind) => [...this.entries[kind].values()]).filter((group) => group.length > 0);
     return ({ seed }) => {
       const stream = new RandomStream(seed, 'explore/parent');
-      if (groups.length === 0 || stream.chance(1, 2)) return undefined;
+      if (groups.length === 0) return undefined;
       const parent = (): Plan => {
         const group = pick(stream, groups);
         return Array.from({ length: TOURNAMENT }, () => pick(stream, group)).reduce((rarest, each) =>

@@ -1,69 +1,48 @@
-// The strategies of a search, and whose turn each run is.
+// The table of strategies, and their shares of a search's runs.
 
 import { type Budget, hasFaults } from '@netreel/schedules';
-import { RandomStream } from '@netreel/sim';
-import type { ProbeOrders } from '@netreel/trials';
-import type { Outcome, Proposal } from '../series.js';
 import { aimed, crashes } from './aimed.js';
-import { OPENING_MIXES, calm } from './calm.js';
+import { calm } from './calm.js';
 import { long } from './long.js';
 import { mutated } from './mutated.js';
 import { random } from './random.js';
-import type { Setting, Strategy } from './strategy.js';
+import { setUps } from './set-ups.js';
 
-const STRATEGIES = { calm, long, crashes, aimed, mutated, random };
+export const STRATEGIES = { calm, long, crashes, aimed, 'set-ups': setUps, mutated, random };
 
-type Name = keyof typeof STRATEGIES;
+export type StrategyName = keyof typeof STRATEGIES;
+export type Shares = { readonly [name in StrategyName]?: number };
 
-const ROUND = 4;
+/** By the kind of search. A program has few sorts of syncs, so crashes at them come early. */
+export const SHARES = {
+  cluster: { mutated: 16, random: 16 },
+  programs: { 'long': 8, 'crashes': 3, 'aimed': 10, 'set-ups': 2, 'random': 9 },
+  /** Of the schedules that share a lab, only the first can be aimed. */
+  series: { 'long': 8, 'crashes': 3, 'aimed': 18, 'set-ups': 2, 'random': 1 },
+  realEarly: { 'calm': 8, 'long': 8, 'crashes': 11, 'aimed': 2, 'set-ups': 1, 'random': 2 },
+  real: { 'calm': 8, 'long': 8, 'crashes': 2, 'aimed': 6, 'set-ups': 2, 'random': 6 },
+  /** Only faults of the hosts' network are left. */
+  realWithoutTargets: { 'calm': 22, 'long': 8, 'set-ups': 2 },
+  withoutFaults: { 'calm': 28, 'set-ups': 4 },
+  unguided: { random: 32 },
+} satisfies Readonly<Record<string, Shares>>;
 
-export class Strategies {
-  private readonly all: readonly (readonly [Name, Strategy])[];
+/** These take the turns that others leave, by their shares. `random` never leaves one. */
+export const STAND_INS: readonly StrategyName[] = ['crashes', 'aimed', 'random'];
 
-  constructor(private readonly isGuided: boolean) {
-    this.all = Object.entries(STRATEGIES)
-      .filter(([name]) => isGuided || name === 'random')
-      .map(([name, make]) => [name as Name, make()]);
-  }
+const EARLY_RUNS = 32;
 
-  /** A search of real programs opens with so many calm runs, whose moments are then aimed at. */
-  openingRunsOf({ application }: Budget): number {
-    return application?.hasRealPrograms === true && application.variations !== undefined ? OPENING_MIXES.length : 0;
-  }
+/** Real programs have races, which need no fault. */
+export const hasRaces = ({ application }: Budget): boolean =>
+  application?.hasRealPrograms === true && application.variations !== undefined;
 
-  probes(setting: Setting): ProbeOrders {
-    return this.all.reduce((orders, [, strategy]) => ({ ...orders, ...strategy.probes?.(setting) }), {});
-  }
-
-  learn(outcome: Outcome): void {
-    for (const [, strategy] of this.all) strategy.learn?.(outcome);
-  }
-
-  planner(setting: Setting, firstSeed: number, isSeries: boolean): (seed: number, isFirst: boolean) => Proposal {
-    const planners = new Map(this.all.map(([name, strategy]) => [name, strategy.planner(setting)]));
-    return (seed, isFirst) => {
-      for (const [strategy, number] of this.candidatesOf(setting.budget, seed, seed - firstSeed, isSeries)) {
-        const plan = planners.get(strategy)!({ seed, isFirst, ...(number !== undefined && { number }) });
-        if (plan !== undefined) return { plan, strategy };
-      }
-      return { plan: planners.get('random')!({ seed, isFirst })!, strategy: 'random' };
-    };
-  }
-
-  private candidatesOf(budget: Budget, seed: number, run: number, isSeries: boolean): [Name, number?][] {
-    const { application } = budget;
-    if (!this.isGuided) return [];
-    const hasTargets = application?.hasPrograms === true && application.targets.length > 0;
-    if (!hasTargets && application?.variations === undefined) return [['mutated']];
-    const opening = this.openingRunsOf(budget);
-    const isCalm = hasTargets ? run % ROUND === 1 : run % ROUND !== 3;
-    if (run < opening || (opening > 0 && isCalm) || !hasFaults(budget)) return [['calm', run]];
-    const stream = new RandomStream(seed, 'explore/parent');
-    const [isAimed, isCrash] = [stream.chance(1, 2) || isSeries, stream.chance(opening > 0 && run < 32 ? 6 : 1, 8)];
-    const candidates: [Name, number?][] = [];
-    if (run % ROUND === 3) candidates.push(['long', Math.floor(run / ROUND)]);
-    if (isCrash) candidates.push(['crashes']);
-    if (isAimed) candidates.push(['aimed']);
-    return candidates;
-  }
+/** `run` counts from 0. */
+export function sharesOf(budget: Budget, run: number, isSeries: boolean): Shares {
+  const { application } = budget;
+  const hasTargets = application?.hasPrograms === true && application.targets.length > 0;
+  if (application !== undefined && !hasFaults(budget)) return SHARES.withoutFaults;
+  if (!hasTargets && application?.variations === undefined) return SHARES.cluster;
+  if (!hasRaces(budget)) return isSeries ? SHARES.series : SHARES.programs;
+  if (!hasTargets) return SHARES.realWithoutTargets;
+  return run < EARLY_RUNS ? SHARES.realEarly : SHARES.real;
 }

@@ -7,7 +7,7 @@ import type { Outcome, Schedule } from '../series.js';
 export function outcomeOf(schedule: Partial<Schedule>, seen: Partial<Verdict>): Outcome {
   const alone = { bugs: [], hosts: [], steps: [], meanwhile: [] };
   return {
-    schedules: [{ seed: 1, plan: [], steps: [], drawn: 0, alone, together: undefined, ...schedule }],
+    schedules: [{ seed: 1, plan: [], steps: [], placed: [], drawn: 0, alone, together: undefined, ...schedule }],
     verdict: { failures: [], reached: [], missed: [], virtualNs: 0, quiet: [0, 0], ...seen },
   };
 }

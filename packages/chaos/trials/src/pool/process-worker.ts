@@ -1,6 +1,7 @@
 // A worker of the process pool. It keeps the set-up of its last job, and continues a copy of that where it pays.
 
 import type { SimTime } from '@netreel/sim';
+import { withCpuTime } from '../cpu-time.js';
 import type { Job, Report } from '../job.js';
 import { firstFaultAt, setupKeyOf } from '../start/beginning.js';
 import { LabProcess } from '../start/lab-process.js';
@@ -38,7 +39,8 @@ export class ProcessWorker {
 
   private async choose(job: Job): Promise<Report | undefined> {
     const at = firstFaultAt(job);
-    if (at === undefined) return this.runCold(job);
+    // A trial that draws its set-up anew shares nothing, and must not replace the kept one.
+    if (at === undefined || (at === 0 && job.setupSteps === undefined)) return this.runCold(job);
     const key = setupKeyOf(job);
     if (key !== this.key) await this.drop();
     this.runs = key === this.key ? this.runs + 1 : 1;
@@ -65,7 +67,7 @@ export class ProcessWorker {
   private async runCold(job: Job, timings?: RunTimings): Promise<Report | undefined> {
     const ran = await this.process.call('runCold', job);
     if (ran !== undefined) timings?.aloneMs.push(ran.cpuTimeMs / schedulesOf(ran.report));
-    return ran?.report;
+    return ran && withCpuTime(job, ran.report, ran.cpuTimeMs);
   }
 
   private async runAhead(job: Job, at: SimTime, timings: RunTimings): Promise<Report | undefined> {
@@ -76,7 +78,7 @@ export class ProcessWorker {
     const ran = copy && (await this.runCopy(copy, job, timings));
     if (ran !== undefined) {
       timings.copiedMs.push((((await copy!.call('cpuMs')) ?? Infinity) - since) / schedulesOf(ran.report));
-      return ran.report;
+      return withCpuTime(job, ran.report, ran.cpuTimeMs);
     }
     timings.copiedMs.push(Infinity);
     // The advancing copy is replaced even if only its child died, since the next child could inherit the cause.

@@ -1,13 +1,24 @@
 // The table of probes. A job orders one under its name, and the verdict has what it saw under the same name.
 
 import type { AnyRecord, HistoryRecord, SimTime } from '@netreel/sim';
+import { effectsProbe } from './effects.js';
+import { exitsProbe } from './exits.js';
 import { featureProbe } from './features.js';
 import { inventoryProbe } from './inventory.js';
 import { momentProbe } from './moments.js';
 import type { Probe, ProbedLab } from './probe.js';
+import { setUpProbe } from './set-up.js';
 import { surveyProbe } from './survey.js';
 
-const PROBES = { features: featureProbe, inventory: inventoryProbe, moments: momentProbe, survey: surveyProbe };
+const PROBES = {
+  effects: effectsProbe,
+  exits: exitsProbe,
+  features: featureProbe,
+  inventory: inventoryProbe,
+  moments: momentProbe,
+  setUp: setUpProbe,
+  survey: surveyProbe,
+};
 
 type Probes = typeof PROBES;
 

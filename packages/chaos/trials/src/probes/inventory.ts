@@ -1,9 +1,9 @@
 // The containers and services of a running lab. Command lines do not name those that come from compose and stack files.
 
-import { isOfRealImage } from '@netreel/engine';
+import { isOfRealImage, stopTimeoutSecondsOf } from '@netreel/engine';
 import { serviceNamesOf } from '@netreel/host';
 import type { Cluster, Subject } from '@netreel/schedules';
-import { isClusterHost } from '@netreel/sim';
+import { SECOND, isClusterHost } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import type { Probe, ProbedLab } from './probe.js';
 
@@ -22,6 +22,8 @@ export interface Resident {
   readonly isReal: boolean;
   /** It was started with `--rm`. */
   readonly isRemovedAtExit: boolean;
+  /** How long a stop waits before it kills. */
+  readonly graceNs: number;
 }
 
 export interface Inventory extends Pick<Cluster, 'containers' | 'services'> {
@@ -74,6 +76,7 @@ export function inventoryOf(fold: LabFold): Inventory {
         labels: row.spec.labels,
         isRunning: row.status === 'running' || row.status === 'restarting',
         isRemovedAtExit: row.spec.host.autoRemove,
+        graceNs: stopTimeoutSecondsOf(row) * SECOND,
       })),
   };
 }

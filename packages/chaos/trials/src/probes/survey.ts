@@ -3,12 +3,14 @@
 import { EMBEDDED_DNS, HostNode, type LiveNode } from '@netreel/host';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { type Inventory, inventoryOf } from './inventory.js';
+import { type Inventory, inventoryOf, referenceOf } from './inventory.js';
 import type { Probe, ProbedLab } from './probe.js';
 
 export interface SurveyResult {
   /** The last time in the first half of the span at which a container began to listen, or became healthy. */
   readonly readyAt: SimTime;
+  /** Those containers, by their names in a fault. */
+  readonly servers: readonly string[];
   /** At the end of the span. */
   readonly inventory: Inventory;
 }
@@ -19,7 +21,8 @@ export const surveyProbe = ({ fold, maker }: ProbedLab, span: readonly [SimTime,
   new Survey(span, fold, maker.nodes);
 
 class Survey {
-  private readonly ready = new Set<string>();
+  /** By id: the container's name in a fault. */
+  private readonly ready = new Map<string, string>();
   private readyAt: SimTime;
   private sampledAt: SimTime = 0;
   private inventory: Inventory | undefined;
@@ -44,17 +47,22 @@ class Survey {
   }
 
   end(): SurveyResult {
-    return { readyAt: this.readyAt, inventory: this.inventory ?? inventoryOf(this.fold) };
+    return {
+      readyAt: this.readyAt,
+      servers: [...this.ready.values()],
+      inventory: this.inventory ?? inventoryOf(this.fold),
+    };
   }
 
   private sample({ kernel, tables }: HostNode): void {
-    for (const { id, netns, health } of tables.engine.containers.values()) {
+    for (const row of tables.engine.containers.values()) {
+      const { id, netns, health } = row;
       if (netns === '' || this.ready.has(id) || health?.status === 'starting') continue;
       // A database that is being initialised may listen on the loopback.
       const listens = [...(kernel.stack(netns)?.listeners() ?? [])].some(
         (socket) => 'accept' in socket && socket.localAddress !== EMBEDDED_DNS && socket.localAddress !== LOOPBACK,
       );
-      if (listens || health?.status === 'healthy') this.ready.add(id);
+      if (listens || health?.status === 'healthy') this.ready.set(id, referenceOf(row));
     }
   }
 }

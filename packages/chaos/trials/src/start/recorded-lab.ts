@@ -6,10 +6,10 @@ import { readScenario } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
 import { type FreeWork, FreeWorkLog, Measuring } from '@netreel/views';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
+import { cpuMs } from '../cpu-time.js';
 import type { Report } from '../job.js';
 import { TrialRun } from '../trial.js';
 import type { Verdict } from '../verdict.js';
-import { cpuMs } from './run-timings.js';
 
 /** A scenario as a run's manifest keeps it. */
 export interface PortableScenario extends Pick<Scenario, 'name' | 'lab'> {

@@ -1,7 +1,6 @@
 // Chooses between running a trial from its start and continuing a copy of its set-up. A copy saves the set-up, but
 // runs colder code, since what V8 compiles in it is lost. The choice never changes a verdict.
 
-import { readFileSync } from 'node:fs';
 import { type LabSpec, MINUTE, SECOND, hasRealImages } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 
@@ -22,8 +21,6 @@ const WARM_UP_AFTER_SETUPS = [1, 8];
 /** About the CPU time of a new process with the compilation of its first start, and that of a fork. */
 const NEW_PROCESS_MS = 1500;
 const FORK_MS = 100;
-/** The unit of the times in /proc/PID/stat, and the places of the children's, counted from the state. */
-const STAT = { tickMs: 10, childrenUser: 13, childrenSystem: 14 } as const;
 
 /** The rule of drills and sweeps. `setupMs` is what another set-up would take in a warm process. */
 const copyPays = (setupMs: number, runMs: number): boolean => setupMs >= COPY_SURCHARGE * runMs;
@@ -154,13 +151,3 @@ export class SweepTimings {
 const least = (values: readonly number[]): number => values.reduce((a, b) => Math.min(a, b), Infinity);
 const lowerMedian = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)]!;
-
-/** The CPU time of this process, and of the guests and copies that it has ended. */
-export function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  const fields = readFileSync('/proc/self/stat', 'latin1')
-    .replace(/^.*\) /, '')
-    .split(' ')
-    .map(Number);
-  return (user + system) / 1000 + (fields[STAT.childrenUser]! + fields[STAT.childrenSystem]!) * STAT.tickMs;
-}

@@ -7,12 +7,13 @@ import { BufferedHistory } from '@netreel/lab';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import { BrokenAssertion, type SimTime } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
+import { cpuMs, withCpuTime } from '../cpu-time.js';
 import type { Job, Report } from '../job.js';
 import { orRefused, runJob } from '../run-job.js';
 import { TrialRun, runTrial } from '../trial.js';
 import { beginsWith, firstFaultAt } from './beginning.js';
 import { type RecordedCopy, type RecordedLab, isTrustedCopy, recordRest } from './recorded-lab.js';
-import { type TrialLength, cpuMs, lengthOf } from './run-timings.js';
+import { type TrialLength, lengthOf } from './run-timings.js';
 
 export interface StartedLab extends Pick<RecordedLab, 'nextBatch'> {
   /** Parses the job's scenario, which later calls and copies then reuse. */
@@ -75,7 +76,7 @@ export function startedLab(given?: { readonly trial: TrialRun; readonly history:
     trial.runUntil(at, { step, when: () => isLate() || readsBefore(at) });
     const hasRealProcesses = !canFork();
     prepareFork();
-    if (isLate() || !canFork()) return runRest(job, startedMs);
+    if (isLate() || !canFork()) return withCpuTime(job, runRest(job, startedMs), cpuMs() - since);
     const wallMs = performance.now() - startedMs;
     return { at: Math.min(at, trial.world.until), cpuTimeMs: cpuMs() - since, wallMs, hasRealProcesses };
   };

@@ -54,8 +54,7 @@ function* stopSilently(core: EngineCore, row: ContainerRow, timeoutSeconds: numb
   }
   if (!isRunning(row)) return false;
   core.stoppedByHand.add(row.id);
-  const own = row.spec.stopTimeout < 0 ? DEFAULT_TIMEOUT_SECONDS : row.spec.stopTimeout;
-  const graceSeconds = timeoutSeconds ?? (row.spec.waitsAtStop === true ? -1 : own);
+  const graceSeconds = timeoutSeconds ?? (row.spec.waitsAtStop === true ? -1 : stopTimeoutSecondsOf(row));
   // Listening before the signal: a process may end within it.
   const { startedAt } = row;
   sendSignal(core, row, signalName(signal) ?? signalName(row.spec.stopSignal) ?? 'SIGTERM');
@@ -150,3 +149,6 @@ export function unpauseContainer(core: EngineCore, reference: string): undefined
   beginChecks(core, row);
   return undefined;
 }
+
+export const stopTimeoutSecondsOf = ({ spec }: ContainerRow): number =>
+  (spec.stopTimeout < 0 ? DEFAULT_TIMEOUT_SECONDS : spec.stopTimeout);

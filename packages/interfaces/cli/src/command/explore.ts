@@ -14,7 +14,7 @@ import { writtenStep } from '@netreel/schedules';
 import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
 import { ResultCache, slugOf } from '@netreel/trials';
 import { caveatLines } from '../report/caveats.js';
-import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
+import { coverageLines, coverageWords, repeatLines, triedLines } from '../report/findings.js';
 import { undecidedRemark } from '../report/outcome.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
@@ -74,7 +74,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const write = options.json === true ? context.err : context.out;
   const log = new SearchLog(context.paths.home,
     { name: scenario.name, file, seed: options.seed, runsWanted: options.runs },
-    () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage,
+    () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage, tried: search.tried,
       caveats: search.caveats, undecided: search.undecided.summary }));
   const search: Search = new Search(written, { pool, cache,
     isOver: () => interrupted,
@@ -176,8 +176,7 @@ class Pace {
 
 function endingLines(search: Search, pace: Pace, interrupted: boolean): string[] {
   const { findings, unexplained, coverage, caveats } = search;
-  const varied = Object.entries(search.varied).map(([key, runs]) => `${key} in ${counted(runs, 'run')}`);
-  const lines = [...coverageLines(coverage), ...varied.length > 0 ? [`Varied: ${varied.join(', ')}`] : [],
+  const lines = [...coverageLines(coverage), ...triedLines(search.tried),
     ...search.lateLines().map((line) => `! ${line}`),
     ...[...search.unjudged].map(([check, runs]) =>
       `! ${check}: in ${counted(runs, 'run')} it was judged only without the variations`)];
@@ -202,7 +201,7 @@ function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog
   const { findings, coverage, caveats, runs } = search;
   const { sometimes, ...covered } = coverage;
   return { search: log.id, runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
-    varied: search.varied, unjudged: Object.fromEntries(search.unjudged),
+    ...search.tried, unjudged: Object.fromEntries(search.unjudged),
     covered, caveats, late: search.lateLines(), failures: findings.map(({ failure, trial, ...rest }, index) => {
       const { file, recordedRun } = log.findings[index]!;
       return { ...failure, ...rest, schedule: trial.meanwhile.map(writtenStep), file: relative(process.cwd(), file),

@@ -2,8 +2,9 @@
 
 import { relative } from 'node:path';
 import { fileWord, netreelLine, runWords } from '@netreel/lab';
-import type { CoverageSummary, FindingRecord } from '@netreel/explore';
+import type { CoverageSummary, FindingRecord, TriedSummary } from '@netreel/explore';
 import { formatTime } from '@netreel/sim';
+import { counted } from '@netreel/text';
 
 /** The commands that repeat a finding and show it. */
 export function repeatLines({ file, recordedRun, stacks = [] }:
@@ -30,4 +31,17 @@ export function coverageLines({ eventPairs, tableDifferences, growth, sometimes 
     `Coverage: ${eventPairs} event pairs, ${tableDifferences} table differences${
       half === undefined ? '' : `; ${covered - half[1]} of them new in the last ${runs - half[0]} runs`}`,
     ...Object.keys(sometimes).filter((name) => !sometimes[name]).map((name) => `! ${name}: it happened in no run`)];
+}
+
+/** The faults and variations that met something, and what each strategy has cost and found. */
+export function triedLines({ faults, varied, strategies, spoiltSetUps }: TriedSummary): string[] {
+  const line = (heading: string, parts: readonly string[], separator = ', '): string[] =>
+    (parts.length === 0 ? [] : [`${heading}: ${parts.join(separator)}`]);
+  const inRuns = (counts: TriedSummary['faults']): string[] =>
+    Object.entries(counts).sort(([, a], [, b]) => b - a).map(([key, runs]) => `${key} in ${counted(runs, 'run')}`);
+  const work = Object.entries(strategies).map(([name, { runs, cpuSeconds, findings }]) =>
+    `${name} ${counted(runs, 'run')}, ${cpuSeconds.toFixed(1)} CPU s${findings > 0 ? `, ${findings} found` : ''}`);
+  return [...line('Hit by', inRuns(faults)), ...line('Varied', inRuns(varied)), ...line('Strategies', work, '; '),
+    ...spoiltSetUps === 0 ? [] : [`! not judged: ${counted(spoiltSetUps, 'run')} whose set-up, with other random `
+      + 'numbers, failed or lasted into the faults']];
 }

@@ -54,10 +54,7 @@ it('a function that fails gives the shrunk schedule, its recording, and the line
   expect([again.runs, again.findings[0]!.schedule]).toEqual([1, finding!.schedule]);
 });
 
-it.each([
-  [4, false],
-  [5, true],
-])("under defaults: %d, clients that are functions follow each run's seed: %s", async (defaults, follows) => {
+it.each([4, 5])("under defaults: %d, clients that are functions follow each run's seed", async (defaults) => {
   const sequences = new Set<string>();
   const writes: Experiment = async (lab) => {
     await lab.host('host1').run('docker run -d --name db redis:7');
@@ -78,7 +75,7 @@ it.each([
     sequences.add(keys.join());
   };
   await explore(writes, { ...OPTIONS, lab: { ...OPTIONS.lab, defaults }, runs: 3 });
-  expect(sequences.size > 1).toBe(follows);
+  expect(sequences.size).toBeGreaterThan(2);
 });
 
 it('undecided runs are no findings, and fail a search under defaults: 5', async () => {

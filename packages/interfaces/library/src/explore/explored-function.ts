@@ -6,7 +6,7 @@ import { type Finding as Shrunk, SearchedScenario, withLongerWait } from '@netre
 import { shellWord } from '@netreel/text';
 import { ScenarioData, type ScenarioSource, scenarioOf, scheduleStepOf } from '@netreel/scenario';
 import { type ScheduleStep, type Trial, type WrittenStep, isCommand, timeText, writtenStep } from '@netreel/schedules';
-import { isClusterHost } from '@netreel/sim';
+import { hasSetting, isClusterHost, settingsOf } from '@netreel/sim';
 import {
   type Failure,
   type Job,
@@ -42,6 +42,8 @@ interface Call {
 interface Repeated {
   readonly bugs?: readonly string[];
   readonly interleaving?: 'fine';
+  /** Clients follow the schedule's seed. Absent in the values that releases up to 0.9.0 printed. */
+  readonly reseeds?: true;
   readonly longerNs: number;
   readonly meanwhile: readonly WrittenStep[];
 }
@@ -105,6 +107,7 @@ export class ExploredFunction {
     const repeated: Repeated = {
       ...(trial.bugs.length === this.written.undisturbed.bugs.length ? {} : { bugs: trial.bugs }),
       ...(trial.interleaving && { interleaving: trial.interleaving }),
+      ...(this.written.reseeds && { reseeds: true }),
       longerNs: this.longerWaitOf(trial.steps).ns,
       meanwhile: trial.meanwhile.map(withUndo),
     };
@@ -114,7 +117,8 @@ export class ExploredFunction {
   /** Runs the one schedule that a finding has named. */
   async repeat(text: string): Promise<Finding[]> {
     const { undisturbed } = this.written;
-    const { bugs = undisturbed.bugs, interleaving, longerNs, meanwhile: steps } = readRepeated(text);
+    const { bugs = undisturbed.bugs, interleaving, reseeds, longerNs, meanwhile: steps } = readRepeated(text);
+    if (reseeds) this.written.reseedClients();
     const meanwhile = steps.map(({ variation: _variation, ...step }) => scheduleStepOf(step, undisturbed.hosts));
     const trial = withLongerWait({ ...undisturbed, bugs, meanwhile, ...(interleaving && { interleaving }) }, longerNs);
     const { verdict, run } = await this.recorded(trial);
@@ -145,11 +149,17 @@ export class ExploredFunction {
 
   /** Without a job, what the function throws is passed on. */
   private async call(scenario: Scenario, job: Job | undefined, isKept: boolean): Promise<Call> {
-    // Of the lab, a trial changes only which known bugs are fixed, and the interleaving.
+    // Of the lab, a trial changes only which known bugs are fixed, the interleaving, and what follows its seed.
     const { fixed, interleaving } = scenario.lab;
+    const reseeds = hasSetting(scenario.lab, 'reseed-clients') && !hasSetting(this.planned.lab, 'reseed-clients');
     const planned = {
       ...this.planned,
-      lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }), ...(interleaving && { interleaving }) },
+      lab: {
+        ...this.planned.lab,
+        ...(fixed === undefined ? {} : { fixed }),
+        ...(interleaving && { interleaving }),
+        ...(reseeds && { settings: [...settingsOf(this.planned.lab), 'reseed-clients' as const] }),
+      },
     };
     const operator = new TracedOperator(
       planned,
@@ -184,14 +194,14 @@ export class ExploredFunction {
       await lab.end();
     }
     const results = operator.results();
-    // What follows the wait in a function always judges the run.
+    // What follows the wait in a function always judges the run. What it throws in its set-up looks no different.
     return {
       steps: operator.steps(),
       run: recording.run,
       verdict: {
         ...verdict,
         quiet: longestWait(results),
-        span: { ...faultSpanOf(results), hasFinalSteps: true },
+        span: { ...faultSpanOf(results), hasFinalSteps: true, setUp: undefined },
         failures: [...verdict.failures, ...failures],
         undecided: undecidedOf([...recording.undecided.values()]),
       },

@@ -19,7 +19,10 @@ function judged(wanted: Availability, results: readonly StepResult[]): CheckOutc
   if (record === undefined) return { name, held: false, detail: 'no result: the workload did not come to its end' };
   const { from, until } = spanOfCheck(wanted, results);
   const complaint = complaintAboutLoad(record, wanted, from, until);
-  return complaint === undefined ? { name, held: true, detail: '' } : { name, held: false, ...complaint };
+  if (complaint === undefined) return { name, held: true, detail: '' };
+  const isOfTests = result!.step.kind === 'command' && result!.step.workload!.test !== undefined
+    && complaintAboutLoad(record, { ...wanted, mostNs: {} }, from, until) !== undefined;
+  return { name, held: false, ...complaint, ...(isOfTests && { isOfTests }) };
 }
 
 const workloadOf = (step: StepResult['step']): string | undefined =>

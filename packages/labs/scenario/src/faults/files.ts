@@ -20,6 +20,7 @@ const whileDown = (name: string, rank: number, description: string): ProgramPatt
   rank,
   description,
   isOptional: true,
+  stopsTarget: true,
   drawFor: ({ target, stream }) => ({ kill: target.name, [name]: target.name, id: idOf(name, stream) }),
 });
 

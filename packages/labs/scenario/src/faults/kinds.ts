@@ -146,7 +146,7 @@ export const FAULT_TABLE = {
     'engine-killed',
     ['restore'],
     'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts',
-    { name: 'kill-engine', rank: 14, description: "A host's engine is killed" },
+    { name: 'kill-engine', rank: 14, graceFrom: 'end', description: "A host's engine is killed" },
   ),
   'kill': onContainers(
     'kill',

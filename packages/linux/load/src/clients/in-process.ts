@@ -1,7 +1,7 @@
 // load --clients: the clients of a workload as processes in a container or on a host.
 
 import type { Child, ReadOrder, Sys } from '@netreel/process';
-import { NEVER, type Operation } from '@netreel/sim';
+import { NEVER, type Operation, reportCaveat } from '@netreel/sim';
 import { Sessions } from '../http/sessions.js';
 import { HttpTransport } from '../http/transport.js';
 import { Awaited } from './awaited.js';
@@ -97,7 +97,8 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, { functions, sessions, pool, exc
     trueNow: () => sys.trueNow(),
     sleep: (ns) => sys.sleep(ns),
     faultEnds: () => sys.net.workloads?.faultEnds() ?? [],
-    caveat: (kind, detail) => sys.caveat(kind, detail),
+    caveat: (kind, detail, subject) =>
+      subject === undefined ? sys.caveat(kind, detail) : reportCaveat({ kind, detail, subject }),
     send({ transport }, call, until, listener) {
       if (listener && transport.kind === 'http') return listenByHttp(sys, sessions, plan, transport, call, listener);
       if (listener && transport.kind === 'command')

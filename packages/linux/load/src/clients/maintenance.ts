@@ -45,7 +45,11 @@ export class Maintenance {
   *run(runtime: ClientRuntime): Operation<void> {
     for (let turn = 0; yield* this.awaitTurn(runtime); turn++) yield* this.perform(runtime, turn);
     for (const [index, reason] of this.failures)
-      runtime.caveat('no-effect', `maintenance ${index + 1} of workload ${this.plan.name} never succeeded: ${reason}`);
+      runtime.caveat(
+        'no-effect',
+        `maintenance ${index + 1} of workload ${this.plan.name} never succeeded: ${reason}`,
+        `workload ${this.plan.name}`,
+      );
   }
 
   /** False at the end of the work. */

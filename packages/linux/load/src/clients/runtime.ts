@@ -72,7 +72,8 @@ export interface ClientRuntime {
   together(tasks: readonly Task[], tasksOfLoad?: TasksOfLoad): Operation<string | undefined>;
   /** When each fault that is in force will end, by the lab's clock. */
   faultEnds(): readonly SimTime[];
-  caveat(kind: CaveatKind, detail: string): void;
+  /** Without a subject, it concerns the clients' container. */
+  caveat(kind: CaveatKind, detail: string, subject?: string): void;
   /** Absent unless a scenario or a test has started the workload. */
   readonly scenario?: ScenarioLink | undefined;
 }

@@ -1,0 +1,79 @@
+// Gives each run of a search to a strategy, so that their shares are met after few runs already (smooth weighted
+// round-robin). Turns are dealt before a generation, so they do not depend on which worker asks first.
+
+import { type Budget, pick } from '@netreel/schedules';
+import { RandomStream } from '@netreel/sim';
+import type { ProbeOrders } from '@netreel/trials';
+import type { Outcome, Proposal } from '../series.js';
+import { OPENING_MIXES } from './calm.js';
+import { SHARES, STAND_INS, STRATEGIES, type Shares, type StrategyName, hasRaces, sharesOf } from './shares.js';
+import type { Setting } from './strategy.js';
+
+interface Dealt {
+  readonly shares: Shares;
+  readonly name: StrategyName;
+  readonly number: number;
+}
+
+export class Rota {
+  private readonly strategies;
+  /** By strategy: how many turns it is owed, and how many it has had. */
+  private readonly credits = new Map<StrategyName, number>();
+  private readonly turns = new Map<StrategyName, number>();
+  private runs = 0;
+
+  constructor(private readonly isGuided: boolean) {
+    const names = Object.keys(isGuided ? STRATEGIES : SHARES.unguided) as StrategyName[];
+    this.strategies = names.map((name) => ({ name, strategy: STRATEGIES[name]() }));
+  }
+
+  /** A search of real programs opens with so many calm runs, whose moments are then aimed at. */
+  openingRunsOf(budget: Budget): number {
+    return this.isGuided && hasRaces(budget) ? OPENING_MIXES.length : 0;
+  }
+
+  probes(setting: Setting): ProbeOrders {
+    return this.strategies.reduce((orders, { strategy }) => ({ ...orders, ...strategy.probes?.(setting) }), {});
+  }
+
+  learn(outcome: Outcome): void {
+    for (const { strategy } of this.strategies) strategy.learn?.(outcome);
+  }
+
+  /** Deals the seeds `from` to `until - 1`. `isSeries`: several schedules share a lab. */
+  deal(setting: Setting, from: number, until: number, isSeries: boolean): (seed: number, isFirst: boolean) => Proposal {
+    const planners = new Map(this.strategies.map(({ name, strategy }) => [name, strategy.planner(setting)]));
+    const dealt = Array.from({ length: until - from }, () => this.next(setting.budget, isSeries));
+    return (seed, isFirst) => {
+      const { shares, name, number } = dealt[seed - from]!;
+      const stream = new RandomStream(seed, 'explore/stand-in');
+      let strategy = name;
+      let plan = planners.get(name)!({ seed, isFirst, number });
+      let standIns = STAND_INS.flatMap((each) => Array.from({ length: shares[each] ?? 0 }, () => each));
+      while (plan === undefined) {
+        standIns = standIns.filter((each) => each !== strategy);
+        strategy = standIns.length > 0 ? pick(stream, standIns) : 'random';
+        plan = planners.get(strategy)!({ seed, isFirst });
+      }
+      return { plan, strategy };
+    };
+  }
+
+  private next(budget: Budget, isSeries: boolean): Dealt {
+    const run = this.runs++;
+    const shares = this.isGuided ? sharesOf(budget, run, isSeries) : SHARES.unguided;
+    const name = run < this.openingRunsOf(budget) ? 'calm' : this.mostOwed(shares);
+    const number = this.turns.get(name) ?? 0;
+    this.turns.set(name, number + 1);
+    return { shares, name, number };
+  }
+
+  private mostOwed(shares: Shares): StrategyName {
+    const { credits } = this;
+    const rows = Object.entries(shares) as [StrategyName, number][];
+    for (const [name, share] of rows) credits.set(name, (credits.get(name) ?? 0) + share);
+    const [name] = rows.reduce((most, each) => (credits.get(each[0])! > credits.get(most[0])! ? each : most));
+    credits.set(name, credits.get(name)! - rows.reduce((sum, [, share]) => sum + share, 0));
+    return name;
+  }
+}

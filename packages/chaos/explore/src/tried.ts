@@ -1,0 +1,108 @@
+// What a search has really tried: the faults and variations that met something, and the work of each strategy.
+
+import { type ScheduleStep, type Trial, isFault, isSeed, testsSyncs, writtenStep } from '@netreel/schedules';
+import type { UndecidedCheck, Verdict } from '@netreel/trials';
+import type { Outcome, Schedule } from './series.js';
+import { hasSpoiltSetUp } from './spoilt-set-up.js';
+
+export interface StrategyCount {
+  runs: number;
+  cpuSeconds: number;
+  findings: number;
+}
+
+export interface TriedSummary {
+  /** By the key of a fault, or `operation`: the runs in which one met something. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** The same for variations, by their keys under `explore`. */
+  readonly varied: Readonly<Record<string, number>>;
+  readonly strategies: Readonly<Record<string, Readonly<StrategyCount>>>;
+  /** The runs that were not judged, since their set-up failed or lasted into the faults. */
+  readonly spoiltSetUps: number;
+}
+
+const increment = (counts: Record<string, number>, keys: readonly string[]): void => {
+  for (const key of new Set(keys)) counts[key] = (counts[key] ?? 0) + 1;
+};
+
+export class Tried implements TriedSummary {
+  readonly faults: Record<string, number> = {};
+  readonly varied: Record<string, number> = {};
+  readonly strategies: Record<string, StrategyCount> = {};
+  spoiltSetUps = 0;
+  /** By seed: the strategies of the runs that may become findings. */
+  private readonly suspects = new Map<number, StrategyCount>();
+  private first: { readonly trial: Trial; readonly likeness: string } | undefined;
+  private runs = 0;
+  private hasDrawn = false;
+  private areAlike = true;
+
+  /** `trial` has all schedules of the outcome. */
+  add({ schedules, verdict }: Outcome, trial: Trial): void {
+    const isSpoilt = hasSpoiltSetUp(trial, verdict);
+    const met = isSpoilt ? [] : metStepsOf(trial, verdict);
+    if (isSpoilt) this.spoiltSetUps += schedules.length;
+    for (const schedule of schedules) {
+      this.countStrategy(schedule, verdict, schedules.length);
+      this.countSteps(
+        schedule,
+        schedule.placed.filter((step) => met.includes(step)),
+      );
+    }
+    const likeness = JSON.stringify([verdict.effects?.digest, met.map(writtenStep)]);
+    this.first ??= { trial, likeness };
+    this.areAlike &&= likeness === this.first.likeness;
+    this.runs += schedules.length;
+  }
+
+  /** The run with this seed has led to a finding. */
+  found(seed: number): void {
+    const count = this.suspects.get(seed);
+    if (count !== undefined) count.findings++;
+  }
+
+  /** Why the runs are no evidence, with the first of them; undefined if they are. */
+  get doubt(): { readonly check: UndecidedCheck; readonly trial: Trial } | undefined {
+    if (this.first === undefined) return undefined;
+    const hitNothing = this.hasDrawn && Object.keys({ ...this.faults, ...this.varied }).length === 0;
+    const words = hitNothing ? HIT_NOTHING : this.areAlike && this.runs > 1 ? ALL_ALIKE : undefined;
+    return words && { check: { check: 'the search', isTolerated: true, ...words }, trial: this.first.trial };
+  }
+
+  private countStrategy({ seed, strategy = '' }: Schedule, verdict: Verdict, schedules: number): void {
+    const count = (this.strategies[strategy] ??= { runs: 0, cpuSeconds: 0, findings: 0 });
+    count.runs++;
+    count.cpuSeconds += (verdict.cpuMs ?? 0) / 1000 / schedules;
+    if (verdict.failures.length > 0 || verdict.unjudged !== undefined) this.suspects.set(seed, count);
+  }
+
+  private countSteps({ steps }: Schedule, met: readonly ScheduleStep[]): void {
+    this.hasDrawn ||= !steps.every(isSeed);
+    const faults = met.filter(isFault);
+    const kinds = faults.flatMap(({ kinds, variation }) => (variation ? [] : kinds.map(({ name }) => name)));
+    increment(this.faults, [...kinds, ...(faults.length < met.length ? ['operation'] : [])]);
+    increment(
+      this.varied,
+      faults.flatMap(({ variation, aim }) => variation ?? (aim && testsSyncs(aim) ? 'aimed-crashes' : [])),
+    );
+  }
+}
+
+const HIT_NOTHING = {
+  detail: 'it hit nothing',
+  reason: 'no fault or variation met an operation, a packet or a running program',
+  remedy: 'let explore.between lie in the time of the work, and let explore.kinds and explore.targets fit what runs',
+};
+
+const ALL_ALIKE = {
+  detail: 'its runs were all alike',
+  reason: 'every run had the same faults and the same output',
+  remedy: 'allow more in explore.kinds or explore.between, or add a workload',
+};
+
+function metStepsOf({ meanwhile }: Trial, { effects }: Verdict): ScheduleStep[] {
+  return [
+    ...meanwhile.filter(isFault).filter((_, place) => effects?.faults[place]),
+    ...meanwhile.filter(({ type, at }) => type === 'command' && effects?.commandsAt.includes(at)),
+  ];
+}
