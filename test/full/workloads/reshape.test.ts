@@ -89,7 +89,7 @@ describe('reshape', () => {
 
 describe('a drawn shape', () => {
   const shapesOf = (workload: object, count: number) => {
-    const bounds = boundsOf(workload);
+    const bounds = { ...boundsOf(workload), work: [0, 1] as const };
     return Array.from({ length: count }, (_, seed) => drawShape(new RandomStream(seed, 'shape'), bounds));
   };
   const partsOf = (workload: object) =>
@@ -115,7 +115,7 @@ describe('a drawn shape', () => {
   it('keeps the reads and half of the keys for the linearizability checker', () => {
     const shapes = shapesOf(WORKLOADS.register, 200);
     expect(distinct(shapes.flatMap((shape) => shape!['keys'] ?? []))).toEqual([2, 3]);
-    const weights = shapes.flatMap((shape) => shape!['weights'] ?? []).map((each) => Object.values(each).join(' '));
+    const weights = shapes.flatMap((shape) => shape!['weights'] ?? []).map((each) => Object.values(each!).join(' '));
     expect(distinct(weights)).toEqual(['1 0 1', '1 1 0', '4 0 1', '4 1 0', '4 1 1']);
   });
 

@@ -7,7 +7,7 @@ import { readScenario } from '@netreel/scenario';
 const HEALTH = "--health-cmd 'redis-cli ping' --health-interval 100ms";
 const SET = { add: 'redis-cli -h db sadd s $value', read: 'redis-cli -h db smembers s' };
 
-async function workloadAfter(steps, keys = {}, before = []) {
+async function workloadAfter(steps, keys = {}, before: object[] = []) {
   const text = JSON.stringify({
     hosts: 4,
     files: { '/conf/a': 'text' },

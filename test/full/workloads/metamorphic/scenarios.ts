@@ -9,7 +9,7 @@ export interface Variant {
   readonly isLossy: boolean;
   /** Steps delete the data after the loss, and a second workload may follow. */
   readonly hasReset?: boolean;
-  readonly noise?: Noise;
+  readonly noise?: Noise | undefined;
 }
 
 /** A step, or a place for noise. */

@@ -17,6 +17,7 @@ const budget: Budget = {
       { name: 'n2', host: 'host1' },
     ],
     ownHosts: [],
+    workAt: SECOND,
     healedAt: 10 * SECOND,
     hasPrograms: true,
     clocks: { stepNs: 0, driftPpm: 0 },

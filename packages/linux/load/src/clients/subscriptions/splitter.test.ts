@@ -9,7 +9,8 @@ function split(text: string, path?: string[], pieceLength = 50_000) {
   const format = { events: path && { path }, expired: [], ignore: [] };
   const found = { ids: [] as number[], endings: [] as string[] };
   const splitter = new MessageSplitter(format, {
-    take: (message) => found.ids.push(...itemsOf(message, undefined, format).map((item) => item!['id'])),
+    take: (message) =>
+      found.ids.push(...itemsOf(message, undefined, format).map((item) => (item as { id: number }).id)),
     awaitRest: () => undefined,
     hangUp: (reason) => found.endings.push(reason),
   });
