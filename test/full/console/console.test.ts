@@ -39,7 +39,7 @@ explore: { faults: 2, between: [500ms, 1s], lasting: [10s, 20s], kinds: [partiti
 const FORGETFUL = `name: forgetful
 hosts: 1
 steps:
-  - workload: { name: notes, from: host1, for: 2s, recover: 1s, read: echo '<img>', add: true $value }
+  - workload: { name: notes, from: host1, for: 2s, recover: 1s, read: touch s; cat s, add: echo $value >> s }
   - fault: { loss: 1%, for: 1s }
   - workload:
       name: lists
@@ -51,6 +51,8 @@ steps:
       session: while read verb file item; do [ $verb = read ] || last=$verb; echo $item >> /tmp/$file;
         [ "$last" = begin ] && echo || echo $(cat /tmp/$file); done
       transactions: { begin: begin none, append: append $key $value, read: read $key, commit: commit none }
+meanwhile:
+  - { at: 2200ms, host1: echo '<img>' > s }
 `;
 
 const call = (...words: string[]): ReturnType<typeof netreel> => netreel(words, { home: folder });

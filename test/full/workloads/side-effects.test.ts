@@ -74,6 +74,12 @@ it('a fault that is in force on another host disturbs no later workload', async 
   expect(sideEffects).toEqual([]);
 });
 
+it("a step reaches the host's files that the clients have written", async () => {
+  const keys = { from: 'host2', add: 'echo $value >>/s', read: 'touch /s; cat /s' };
+  const { sideEffects } = await workloadAfter([{ wait: '2s' }, { host2: 'touch /other' }, { host2: 'rm /s' }], keys);
+  expect(sideEffects).toMatchObject([{ kind: 'reached', step: 'step 8' }]);
+});
+
 it('a cut spares the targets on other hosts', async () => {
   const replica = { host2: 'docker run -d --name near --network net redis:7' };
   const cut = { fault: { partition: [['host1'], ['host2']] } };

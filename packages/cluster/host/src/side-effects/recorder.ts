@@ -135,11 +135,9 @@ export class SideEffectRecorder implements TracingPort {
       case 'FileGrown':
       case 'FilePatched':
       case 'FileRemoved':
-        return this.running?.tracer?.note(servers.canRead(event.tree, event.path) ? 'stored' : 'wrote');
-      case 'FileMoved': {
-        const isStored = [event.from, event.to].some((path) => servers.canRead(event.tree, path));
-        return this.running?.tracer?.note(isStored ? 'stored' : 'wrote');
-      }
+        return this.noteFiles(event.tree, [event.path]);
+      case 'FileMoved':
+        return this.noteFiles(event.tree, [event.from, event.to]);
       case 'ContainerCreated':
         return this.follow(event.id, event.id);
       case 'ExecCreated':
@@ -165,6 +163,14 @@ export class SideEffectRecorder implements TracingPort {
         return servers.hasVolume(event.name) ? this.emitForRequest('erased') : undefined;
       default:
     }
+  }
+
+  private noteFiles(tree: string, paths: readonly string[]): void {
+    const { servers } = this;
+    const tracer = this.running?.tracer;
+    if (tracer === undefined) return;
+    if (!(tracer instanceof CommandTracer)) for (const path of paths) servers!.addClientFile(tree, path);
+    tracer.note(paths.some((path) => servers!.canRead(tree, path)) ? 'stored' : 'wrote');
   }
 
   /** The engine creates execs for health checks too, but not at the moment of a request. */

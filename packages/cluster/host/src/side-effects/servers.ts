@@ -11,6 +11,7 @@ export class Servers {
   private readonly containers = new Map<string, boolean>();
   private readonly trees = new Set<string>();
   private readonly hostPaths = new Set<string>();
+  private readonly clientFiles = new Set<string>();
 
   constructor(private readonly engine: EngineTables | undefined) {}
 
@@ -44,9 +45,15 @@ export class Servers {
     return this.trees.has(volumeTree(name));
   }
 
+  /** Clients that run on the host itself may keep their data in its files. */
+  addClientFile(tree: string, path: string): void {
+    if (tree === HOST_TREE) this.clientFiles.add(path);
+  }
+
   /** Whether this file lies where a server has or had its files. */
   canRead(tree: string, path: string): boolean {
-    return tree === HOST_TREE ? [...this.hostPaths].some((mounted) => isBelow(path, mounted)) : this.trees.has(tree);
+    if (tree !== HOST_TREE) return this.trees.has(tree);
+    return this.clientFiles.has(path) || [...this.hostPaths].some((mounted) => isBelow(path, mounted));
   }
 
   /** Whether a target such as `db:5432` or `http://host1/a` names this node, or one of its containers. */
