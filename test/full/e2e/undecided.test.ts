@@ -96,8 +96,8 @@ it.each([
   expect(ended.status).toBe(status);
   expect(ended.stderr).toContain(`\n${summary}: 2 runs`);
   const result = lastObject<Searched>(ended);
-  const groups = [{ check: CHECK, runs: 2, needsNoFault: true }];
-  expect(result).toMatchObject({ runs: 2, failures: [], undecided: { runs: 2, groups } });
+  expect(result).toMatchObject({ runs: 2, failures: [], undecided: { runs: 2 } });
+  expect(result.undecided.groups[0]).toMatchObject({ check: CHECK, runs: 2, needsNoFault: true });
   expect((await call(`run ${result.undecided.groups[0]!.file}`)).stdout).toContain(`? ${CHECK}`);
 });
 

@@ -55,7 +55,7 @@ const [REDIS, LAPTOP] = [1, 4];
 
   it('a search finds the same as on one machine, though one worker dies in the middle of its trials', async () => {
     const gate = gatedScenario(folder, 'search', {
-      passing: 2,
+      passing: 3,
       text: `hosts: 2
 steps: [host1: docker run -d --name web -v /search.txt:/page nginx, wait: 20s]
 never: [ContainerDied]
@@ -67,10 +67,10 @@ explore: { faults: [1, 1], operations: [restart] }`,
         key === 'file' ? undefined : value,
       ).failures;
     const search = submit(...words);
-    // The two runs without faults pass. Each worker has one slot, so both are inside a trial then.
-    await gate.reached(4);
+    // The three runs that prepare the search pass. Each worker has one slot, so both are inside a trial then.
+    await gate.reached(5);
     await workers[0]!.kill();
-    await until(() => gate.pids().slice(2).some(isGone));
+    await until(() => gate.pids().slice(3).some(isGone));
     gate.open();
     const found = await findings(search);
     await workers[1]!.says('requeued the job of a silent worker');
