@@ -8,7 +8,7 @@ import { type GuestRuntime, MemoryTree, type ProcessTable, Processes, type Progr
 import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
 import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert, isMeshLink,
   reportCaveat } from '@netreel/sim';
-import { type Frame, type FramePool, type Ipv4, formatIpv4 } from '@netreel/wire';
+import { DNS_PORT, type Frame, type FramePool, type Ipv4, formatIpv4 } from '@netreel/wire';
 import { catalogue } from './catalogue.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { made } from './drivers/links.js';
@@ -37,7 +37,6 @@ import { Uplink, crossedFrame } from './uplink.js';
 export const OUTSIDE_ADDRESS = 0xcb00710a;
 /** Its address of IPv6 (RFC 3849), which only the steps of a clone give the router. */
 export const OUTSIDE_ADDRESS6 = '2001:db8:ffff::10';
-const DNS_PORT = 53;
 
 export interface RouterTables {
   readonly kernel: KernelTables;

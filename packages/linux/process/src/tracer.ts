@@ -1,5 +1,6 @@
 // Follows what a process and its descendants do to the rest of the lab.
 
+import { DNS_PORT } from '@netreel/wire';
 import type { ProcessIo } from './process-table.js';
 
 /**
@@ -21,7 +22,6 @@ export interface TracingPort {
   tracerOf(io: ProcessIo): Tracer | undefined;
 }
 
-const DNS_PORT = 53;
 /** In the third byte of a DNS message, RFC 1035 4.1.1. A query has 0 there, and an update does not. */
 const DNS_OPCODE = 0x78;
 

@@ -8,13 +8,12 @@ import { type Engine, type Forwarding, hasWayOut } from '@netreel/engine';
 import type { Kernel, SocketFactory } from '@netreel/kernel';
 import { EmbeddedDns } from '@netreel/programs';
 import { type MachinePort, TextMap, assert } from '@netreel/sim';
-import { type Address, isLoopbackIpv4 } from '@netreel/wire';
+import { type Address, DNS_PORT, isLoopbackIpv4 } from '@netreel/wire';
 import type { NameFaults } from '../fault/names.js';
 import { HOST_NETNS } from './bridge.js';
 
 /** 127.0.0.11 */
 export const EMBEDDED_DNS = 0x7f00000b;
-const DNS_PORT = 53;
 
 export class NameServers {
   private readonly servers = new Map<string, EmbeddedDns>();

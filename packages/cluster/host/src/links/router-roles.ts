@@ -1,10 +1,9 @@
 // The router is each host's gateway and name server, and also a machine with programs. A frame tells which it concerns.
 
-import { ETHERNET, type Frame, IPV4, IPV4_FRAGMENT, PROTOCOL, read16, read32 } from '@netreel/wire';
+import { DNS_PORT, ETHERNET, type Frame, IPV4, IPV4_FRAGMENT, PROTOCOL, read16, read32 } from '@netreel/wire';
 import { type Fabric, carriesIpv4 } from '../fabric.js';
 
 const [ECHO_REPLY, ECHO_REQUEST] = [0, 8];
-const DNS_PORT = 53;
 const EPHEMERAL_PORT_MIN = 32_768;
 
 /** Whether a frame to or from the router is a matter of the gateway: ARP, DNS, or an error of ICMP. */

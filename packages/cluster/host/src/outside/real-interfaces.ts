@@ -7,6 +7,7 @@ import { type AnyRecord, isRecordIn, unreachable } from '@netreel/sim';
 import {
   ARP,
   ARP_OPERATION,
+  DNS_PORT,
   ETHERNET,
   ETHERTYPE,
   type Frame,
@@ -27,7 +28,6 @@ import { Redirects } from './redirects.js';
 
 const LOOPBACK = 0x7f000001;
 const EMBEDDED_DNS = 0x7f00000b;
-const DNS_PORT = 53;
 /** Ports stand at the beginning of the header in TCP and UDP alike. */
 const SOURCE_PORT = 0;
 const TARGET_PORT = 2;

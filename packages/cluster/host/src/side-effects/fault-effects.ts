@@ -2,7 +2,7 @@
 // whether a fault has touched a workload's servers at all.
 
 import { type AnyRecord, type Machine, isRecord } from '@netreel/sim';
-import type { Frame } from '@netreel/wire';
+import { DNS_PORT, type Frame } from '@netreel/wire';
 import { hasTrait, isAboutTraffic, strikesAlways } from '../fault/effects/all.js';
 import { isFrom } from '../fault/match.js';
 import type { FaultRule } from '../fault/rule.js';
@@ -14,7 +14,6 @@ import type { SideEffect } from './kinds.js';
 
 /** A rule that spares or only delays packets has blocked a path once it has kept so many in a row. */
 const BLOCKING_RUN = 3;
-const DNS_PORT = 53;
 
 export class FaultEffects {
   /** By rule: the kinds and places of the effects that are recorded. */
