@@ -120,13 +120,15 @@ export class Search {
     return this.triage.undecided;
   }
 
+  /** The scenario without faults, and with the known bugs that are not fixed yet. */
+  private get undisturbedTrial(): Trial {
+    return { ...this.written.undisturbed, bugs: this.triage.bugs };
+  }
+
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
   async undisturbed(): Promise<Verdict | undefined> {
     const startedMs = performance.now();
-    this.baseline = await this.runner.verdictOf(
-      { ...this.written.undisturbed, bugs: this.triage.bugs },
-      { inventory: true },
-    );
+    this.baseline = await this.runner.verdictOf(this.undisturbedTrial, { inventory: true });
     this.caveats = this.baseline?.caveats ?? [];
     this.hidesInterleavings = this.baseline?.hidesInterleavings === true;
     if (!this.written.statesInterleaving) this.coarseSpan = this.baseline?.span;
@@ -164,8 +166,7 @@ export class Search {
       this.counts.found(finding.run);
       return found(finding);
     });
-    if (baseline !== undefined)
-      await this.examineUndisturbed({ ...this.written.undisturbed, bugs: triage.bugs }, baseline);
+    if (baseline !== undefined) await this.examineUndisturbed(this.undisturbedTrial, baseline);
     const opening = this.rota.openingRunsOf(budget);
     for (let from = seeds.from, generation = opening > 0 ? -1 : 0; from < end && !this.isOver(); generation++) {
       const isFine = this.hidesInterleavings && isFineGeneration(generation);
@@ -192,7 +193,7 @@ export class Search {
 
   private async fineSeries(budget: Budget): Promise<Series | undefined> {
     if (this.coarseSpan === undefined) return undefined;
-    const trial: Trial = { ...this.written.undisturbed, bugs: this.triage.bugs, interleaving: 'fine' };
+    const trial: Trial = { ...this.undisturbedTrial, interleaving: 'fine' };
     const verdict = await this.runner.verdictOf(trial, { inventory: true });
     if (verdict === undefined) return undefined;
     await this.examineUndisturbed(trial, verdict);

@@ -49,8 +49,9 @@ export class SearchedScenario extends WrittenScenario {
 
   /** The same for people, without a setting that a trial without seeds does not need. */
   fileOf(trial: Trial, seed: number): Content {
-    const { [RESEED]: _reseeds, ...plain } = this.contentOf(trial, seed);
-    return this.hasAddedReseeding && !trial.meanwhile.some(isSeed) ? plain : this.contentOf(trial, seed);
+    const content = this.contentOf(trial, seed);
+    const { [RESEED]: _reseeds, ...plain } = content;
+    return this.hasAddedReseeding && !trial.meanwhile.some(isSeed) ? plain : content;
   }
 
   /** Whether a check applies to the whole run or to its end. */
