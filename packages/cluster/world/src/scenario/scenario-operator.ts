@@ -120,6 +120,7 @@ export class ScenarioOperator implements Operator {
   }
 
   take(until: SimTime): readonly Order[] {
+    const dueAt = this.nextAt();
     this.giveUpOn(until);
     while (this.retries.nextAt < until) {
       const { step, index, at, firstAt } = this.retries.takeNext();
@@ -135,7 +136,9 @@ export class ScenarioOperator implements Operator {
     }
     this.tester.fireTimers(until);
     for (const order of this.finalReads.take(until)) this.orders.add(order);
-    return this.orders.take(until);
+    const orders = this.orders.take(until);
+    // The moment may have begun a window, which a re-execution has only if it finds an order there.
+    return dueAt < until && orders[0]?.at !== dueAt ? [{ node: 0, at: dueAt, body: NO_INPUT }, ...orders] : orders;
   }
 
   observe(node: number, record: HistoryRecord): void {
@@ -304,9 +307,7 @@ export class ScenarioOperator implements Operator {
   }
 
   private carryOut(step: Step, index: number, at: SimTime, endedAt = at): void {
-    // A held fault has begun a window, which a replay has only if it finds an order there.
-    const isHeld = step.kind === 'fault' && !this.tester.quiet.admits(step, index, at);
-    if (isHeld) return this.orders.add({ node: 0, at, body: NO_INPUT });
+    if (step.kind === 'fault' && !this.tester.quiet.admits(step, index, at)) return;
     if (step.kind === 'fault') this.finalReads.faultBegan(step);
     if (step.kind === 'lift') this.tester.quiet.lifted(step.ids, at);
     this.orderEverybody(step, at);

@@ -15,6 +15,14 @@ const lived = async (steps: string) => {
   return { result, recorded: await readRun(journal, run), verified: await verifyRun(journal, run) };
 };
 
+it.each(['lift: [all]', 'host2: docker --version'])('a step that orders nothing is re-executed in the same windows: %s',
+  async (step) => {
+    // Some of these pings are due within a window that such a step begins.
+    const ping = '  - host1: ping -q -c 3000 -i 0.00037 192.168.65.12\n    background: true\n';
+    const { verified } = await lived(`${ping}${`  - ${step}\n`.repeat(20)}  - wait: 1s\n`);
+    expect(verified.difference).toBeUndefined();
+  });
+
 describe('a wait', () => {
   it('at the end of a scenario is lived to its end', async () => {
     const { result, recorded } = await lived('  - host1: ping -c 1 192.168.65.12\n  - wait: 2m\n');
