@@ -31,7 +31,7 @@ export function tracedLab(source: string | ReturnType<typeof readScenario>) {
 /** A scenario of commands on host1, unless they name another host or are steps of another kind. */
 export function scenarioOf(head: string, lines: readonly string[]): string {
   const steps = lines.map((line) => {
-    if (/^(fault|wait):/.test(line)) return `  - ${line}\n`;
+    if (/^(fault|wait|lift):/.test(line)) return `  - ${line}\n`;
     const [, host = 'host1', command] = /^(?:(host\d): )?(.*)$/s.exec(line)!;
     return `  - { ${host}: ${JSON.stringify(command)}, expect: { exit: 0 } }\n`;
   });

@@ -164,6 +164,8 @@ export interface LabSpec {
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages;
   readonly outside?: LabOutside;
+  /** By digest: the packed series of long replays, which their rules would otherwise repeat for every node. */
+  readonly histories?: Readonly<Record<string, unknown>>;
   /** The lab is a copy of real hosts. `sshClient` is the address from which they were read. */
   readonly clone?: { readonly unseen: readonly string[]; readonly sshClient?: string;
     readonly sshPorts?: readonly number[]; readonly readAt?: string; readonly tunnels?: readonly string[];

@@ -226,7 +226,7 @@ export class HostNode implements Behaviour {
   /** From now on only the kernel and Docker's proxies act: for a copy of the lab that is probed. */
   freeze(): void {
     this.life.kill();
-    this.faults.isLasting = true;
+    this.faults.freeze();
     this.kernel.limitsIcmp = false;
     this.processes.freeze(isProxy);
   }

@@ -34,8 +34,10 @@ export class RestoredNode implements Behaviour {
   boot(): void {
     if (this.node.tables.kernel.netns.size === 0) return;
     const { node } = this;
-    const fire = (): void =>
-      void (this.listeners = node instanceof HostNode ? node.restore(this.asking) : node.restore());
+    const fire = (): void => {
+      node.faults.freeze();
+      this.listeners = node instanceof HostNode ? node.restore(this.asking) : node.restore();
+    };
     this.machine.schedule(this.at, { fire }, undefined);
   }
 

@@ -170,7 +170,7 @@ export class RouterNode implements Behaviour {
 
   /** From now on only the kernel acts: for a copy of the lab that is probed. */
   freeze(): void {
-    this.faults.isLasting = true;
+    this.faults.freeze();
     this.links.freeze();
     this.processes.freeze(() => false);
   }

@@ -1,7 +1,16 @@
 // The faults of a run that had no effect. No single host knows that, since each sees only its own part.
 
-import { describeTarget, hasTrait, hostEvents, isAboutTraffic, ruleOf, targetsOf } from '@netreel/host';
-import { type AnyRecord, type SimTime, isRecord } from '@netreel/sim';
+import {
+  type FaultRule,
+  STRUCK_SUFFIX,
+  describeTarget,
+  hasTrait,
+  hostEvents,
+  isAboutTraffic,
+  ruleOf,
+  targetsOf,
+} from '@netreel/host';
+import { type AnyRecord, SECOND, type SimTime, isRecord, writeDuration } from '@netreel/sim';
 import type { CaveatGroup, GroupDoubt } from './caveats.js';
 
 export const MISSES = {
@@ -20,11 +29,14 @@ interface Fault {
   readonly targets: Set<string>;
   readonly foundTargets: Set<string>;
   isMet: boolean;
+  /** Of a replay: where its first outage or downtime lies in the history. */
+  firstOutageNs?: number;
+  hasMetOutage?: true;
   /** By group: the names that clients gave for its leader, and the members that hosts had. */
   readonly leaders: Map<string, { readonly named: string[]; readonly found: string[] }>;
 }
 
-export const FAULT_RECORDS = ['FaultAdded', 'FaultTargetFound', 'FaultMet', 'LeaderReported'] as const;
+export const FAULT_RECORDS = ['FaultAdded', 'FaultTargetFound', 'FaultMet', 'FaultStruck', 'LeaderReported'] as const;
 
 const afterFault = (at: SimTime, remedy: string): GroupDoubt => ({ checks: 'after-fault', remedy, at, nodes: [] });
 
@@ -45,6 +57,9 @@ export class MissedFaults {
       fault.rules.add(rule.id);
       if (isAboutTraffic(rule) || hasTrait(rule, 'isPassive')) fault.passiveRules.add(rule.id);
       for (const target of targetsOf(rule)) fault.targets.add(describeTarget(target));
+      noteOutages(fault, rule);
+    } else if (isRecord(hostEvents, body, 'FaultStruck')) {
+      this.faultOf(body.rule, at).hasMetOutage = true;
     } else if (isRecord(hostEvents, body, 'FaultTargetFound')) {
       this.faultOf(body.rule, at).foundTargets.add(body.target);
     } else if (isRecord(hostEvents, body, 'FaultMet')) {
@@ -55,7 +70,11 @@ export class MissedFaults {
   /** One for each target that a fault has missed, and one more if that alone does not say why none had an effect. */
   caveats(): CaveatGroup[] {
     const all = [...this.faults];
-    const missed = all.flatMap(([name, fault]) => [...missedTargets(name, fault), ...missedLeaders(name, fault)]);
+    const missed = all.flatMap(([name, fault]) => [
+      ...missedTargets(name, fault),
+      ...missedLeaders(name, fault),
+      ...missedOutages(name, fault),
+    ]);
     if (all.length === 0 || all.some(([, fault]) => hasHit(fault)) || missed.some(({ doubt }) => doubt)) return missed;
     const at = Math.min(...all.map(([, fault]) => fault.at));
     const subjects = all.map(([name]) => name).sort();
@@ -100,6 +119,21 @@ function missedTargets(name: string, { targets, foundTargets, at }: Fault): Cave
         ...(state === 'absent' && { doubt: afterFault(at, 'name something that exists while the fault lasts') }),
       };
     });
+}
+
+function noteOutages(fault: Fault, { id, effect }: FaultRule): void {
+  if (id.endsWith(STRUCK_SUFFIX)) fault.hasMetOutage = true;
+  if (!('firstOutageNs' in effect)) return;
+  fault.firstOutageNs = Math.min(fault.firstOutageNs ?? Infinity, effect.offsetNs + effect.firstOutageNs!);
+}
+
+function missedOutages(name: string, { firstOutageNs, hasMetOutage, at }: Fault): CaveatGroup[] {
+  if (firstOutageNs === undefined || hasMetOutage) return [];
+  const first = writeDuration(Math.floor(firstOutageNs / SECOND) * SECOND);
+  const detail = `no traffic met an outage of the replayed history, whose first is at ${first}`;
+  const remedy =
+    'begin the replay with the work, and choose its part with offset and for; explore plays the roughest parts';
+  return [{ kind: 'no-effect', subjects: [name], count: 1, detail, doubt: afterFault(at, remedy) }];
 }
 
 function missedLeaders(name: string, { leaders }: Fault): CaveatGroup[] {

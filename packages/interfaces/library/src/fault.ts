@@ -6,9 +6,11 @@ import {
   faultShape,
   faultError,
   faultStepOf,
+  historyLookup,
   knownOf,
   knownUnderlay,
   problemsOf,
+  readHistoryFile,
 } from '@netreel/scenario';
 import type { FaultStep, Group } from '@netreel/world';
 import { type LabSpec, isClusterHost } from '@netreel/sim';
@@ -28,6 +30,7 @@ export function readFault(fault: Fault, name: string, lab: LabSpec, groups: read
     ...knownOf(hosts),
     underlay: knownUnderlay(lab),
     groups,
+    historyOf: historyLookup(readHistoryFile),
     place: 'this lab',
     outside: lab.outside?.services.map((each) => each.name) ?? [],
   };

@@ -6,7 +6,7 @@ export { CONSOLE_TOKEN } from './live/console-door.js';
 export { askControl, keepConnection, orderControl, queryControl, releaseConnection } from './live/control.js';
 export type { LabStatus } from './live/control.js';
 export { startDetached } from './live/detach.js';
-export { needsInventory, withNames } from './live/fault-names.js';
+export { hasContainer, needsInventory, withNames } from './live/fault-names.js';
 export type { FaultRequest } from './live/fault-registry.js';
 export {
   addressOf,

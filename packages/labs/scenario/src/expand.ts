@@ -14,7 +14,8 @@ import { type Place, SourceFile, type Written, type WrittenEntry, type WrittenLi
   plain, sizeOf, textOf, wrongAt } from './written.js';
 
 /** An included file, as named in the file `from`; undefined when there is none. */
-export type Include = (path: string, from: string) => { readonly name: string; readonly text: string } | undefined;
+export type Include = (path: string, from: string, kind?: 'history') =>
+  { readonly name: string; readonly text: string } | undefined;
 
 /** Files within files, templates within templates. */
 const DEPTH_MAX = 30;

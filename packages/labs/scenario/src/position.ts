@@ -62,8 +62,11 @@ export interface ScenarioSource {
   isCutByComment(path: readonly PropertyKey[], text: string): boolean;
   /** A mistake at a path. */
   error(path: readonly PropertyKey[], message: string): UserError;
-  /** The text of a file that is named in the scenario, such as one with checks; it goes wherever the scenario goes. */
-  textOf(path: string): string | undefined;
+  /**
+   * The text of a file that is named in the scenario, such as one with checks; it goes wherever the scenario goes. A
+   * history may come in the compact form that runs carry.
+   */
+  textOf(path: string, kind?: 'history'): string | undefined;
 }
 
 export class ScenarioText implements ScenarioSource {
@@ -99,12 +102,12 @@ export class ScenarioText implements ScenarioSource {
       .filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
     this.carried = known;
     const keys = new Map<string, string>();
-    this.find = (path, from) => {
+    this.find = (path, from, kind) => {
       // Keys are relative to the scenario, so equal paths in two folders stay apart. Older runs have them as written.
       const parent = from === file ? undefined : keys.get(from);
       const key = parent === undefined || isAbsolute(path) ? path : join(dirname(parent), path);
       const carriedText = known.get(key) ?? known.get(path);
-      const found = carriedText === undefined ? include?.(path, from) : { name: key, text: carriedText };
+      const found = carriedText === undefined ? include?.(path, from, kind) : { name: key, text: carriedText };
       if (found === undefined) return undefined;
       keys.set(found.name, key);
       this.included.set(key, found.text);
@@ -140,8 +143,8 @@ export class ScenarioText implements ScenarioSource {
     return [...this.expansion.warnings(), ...this.retired.map(({ path, notice }) => this.error(path, notice).message)];
   }
 
-  textOf(path: string): string | undefined {
-    return this.find(path, this.file)?.text;
+  textOf(path: string, kind?: 'history'): string | undefined {
+    return this.find(path, this.file, kind)?.text;
   }
 
   lineOf(path: readonly PropertyKey[]): number {

@@ -25,6 +25,9 @@ const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape))
 const PINGS_MAX = 10_000;
 const PROBE_SENDERS = ['outside', 'neighbour'];
 const MADE_BY_NAME = /\bdocker (?:container )?(?:run|create)\s[^|;&]*?--name[ =]["']?([\w.-]+)/g;
+const SERVICE_BY_NAME = /\bdocker service create\s[^|;&]*?--name[ =]["']?([\w.-]+)/g;
+/** Only the file knows the names of these containers. */
+const DEPLOYS_FILE = /\bdocker(?:[ -]compose| stack)\s/;
 
 /** How long a lab may take until the checks of a step hold, if the scenario does not say. */
 const CONVERGENCE_NS = 30_000_000_000;
@@ -60,6 +63,8 @@ export class StepReader {
   private readonly groups: Group[];
   /** Hosts of the containers that were made by name so far. */
   private readonly containers = new Map<string, string>();
+  private readonly services = new Set<string>();
+  private hasUnknownContainers = false;
 
   /** Names of the workloads so far. */
   readonly workloads = new Set<string>();
@@ -68,6 +73,7 @@ export class StepReader {
   constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes,
     private readonly deployment?: Deployment, private readonly measures?: ScenarioShape['measure']) {
     this.groups = [...known.groups ?? []];
+    for (const { name } of deployment?.services ?? []) this.services.add(name);
     for (const { name, host } of deployment?.services.flatMap((each) => each.containers) ?? []) {
       this.containers.set(name, host);
     }
@@ -163,6 +169,8 @@ export class StepReader {
     }
     this.checkLine(path, command, options);
     for (const [, name] of command.matchAll(MADE_BY_NAME)) this.containers.set(name!, host);
+    for (const [, name] of command.matchAll(SERVICE_BY_NAME)) this.services.add(name!);
+    this.hasUnknownContainers ||= DEPLOYS_FILE.test(command);
     return { ...head, kind: 'command', host, command, background: options.background ?? false,
       ...(options.save === undefined ? {} : { save: options.save }),
       ...(options.resets && { resets: this.resetWorkloads([...path.slice(0, -1), 'resets'], options.resets) }),
@@ -218,13 +226,17 @@ export class StepReader {
 
   private fault(path: Path, head: Head, value: unknown): Step {
     const { source, faults, groups } = this;
-    const known = { ...this.known, groups };
+    const known = { ...this.known, groups, mayBeContainer: (name: string) => this.mayBeContainer(name) };
     const fault = checked(source, path, faultShape, value);
     const flaw = faultError(fault, known);
     if (flaw !== undefined) throw source.error([...path, ...flaw.path], flaw.problem);
     const id = fault.id ?? `fault-${faults.size + 1}`;
     faults.add(id);
     return { ...head, ...faultStepOf(fault, id, known) };
+  }
+
+  private mayBeContainer(name: string): boolean {
+    return this.hasUnknownContainers || this.containers.has(name) || this.services.has(name.replace(/\.\d+$/, ''));
   }
 
   /** All at once; the next step begins when the last has ended. */

@@ -1,7 +1,8 @@
 // A scenario file as a Scenario, or one line that says what is wrong, where, and what was expected.
 
+import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { MESSAGE_KINDS } from '@netreel/host';
+import { MESSAGE_KINDS, type NetworkHistory, type PackedSeries } from '@netreel/host';
 import type { OwnCode, Scenario, Step } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
@@ -17,6 +18,7 @@ import { projectKeyOf } from './compose/shape.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './faults/row.js';
+import { historiesOf, includeHistory, lookupIn } from './history/read.js';
 import { labImagesOf, projectImages } from './lab-images.js';
 import { knownUnderlay } from './faults/sites.js';
 import { labOf } from './lab.js';
@@ -58,6 +60,14 @@ export interface FileChoices {
   readonly scripts?: 'backup' | 'upgrade' | undefined;
 }
 
+export interface ScenarioFile {
+  readonly scenario: Scenario;
+  readonly text: string;
+  readonly sweep: Sweep;
+  /** By the values of `replay` and `trace`. */
+  readonly histories: ReadonlyMap<string, NetworkHistory>;
+}
+
 /**
  * Reads the file; a missing or unreadable one is the user's fault too. `text` carries all that it includes, the name
  * that only the file has, what `share` has read, an engine version that was chosen from outside, and
@@ -65,15 +75,15 @@ export interface FileChoices {
  */
 export function readScenarioFile(file: string, seed?: number, share?: ShareFolders,
   { override, vars, upgradeFrom, scripts, environment = process.env }: FileChoices = {},
-  imageOptions?: readonly string[]):
-  { readonly scenario: Scenario; readonly text: string; readonly sweep: Sweep } {
+  imageOptions?: readonly string[]): ScenarioFile {
   const text = readTextFile(file);
   const images = imageOptions && imageEntries(imageOptions);
   let snapshot: string | undefined;
   let folders: readonly SharedFolder[] | undefined;
   const sharedFolders = () => (folders ??= share === undefined ? [] : readShared(source, share, file, text));
   let hars: ReturnType<typeof harReaders> = new Map();
-  const include: Include = (name, from) => {
+  const include: Include = (name, from, kind) => {
+    if (kind === 'history') return includeHistory(pathBeside(name, from), share);
     if (name === SNAPSHOT_FILE) return { name, text: snapshot ??= snapshotText(source, file, environment) };
     if (name === CHANGED_FILES) {
       const changed = share?.compare?.(sharedFolders(), snapshotOf(source).old!.unversioned);
@@ -105,13 +115,14 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   // Without a schema, 5 stays a number as in a file, where the default schema would put it in quotes.
   const variables = vars === undefined ? '' : stringify({ [VARS_OVERRIDE]: vars }, { schema: 'failsafe' });
   const sweep = unpinned(source.sweep, seed, vars);
+  const histories = historiesOf(source);
   if (source.isNamed && source.included.size + shared.length + Object.keys(chosen).length + variables.length === 0) {
-    return { scenario, text, sweep };
+    return { scenario, text, sweep, histories };
   }
   const carried = { [INCLUDED]: Object.fromEntries(source.included), ...source.isNamed ? {} : { name: scenario.name },
     ...(shared.length === 0 ? {} : { shared }), ...chosen };
   return { scenario: { ...scenario, lab: epochSeconds === undefined ? lab : { ...lab, epochSeconds } },
-    text: `${text}\n---\n${stringify(carried)}${variables}`, sweep };
+    text: `${text}\n---\n${stringify(carried)}${variables}`, sweep, histories };
 }
 
 /** The date of a lab that begins later than `began.earliest`; undefined for any other. */
@@ -168,9 +179,11 @@ export function readScenario(file: string, text: string, seed?: number, include?
   return scenarioOf(new ScenarioText(file, text, { seed, include, added }), seed);
 }
 
+const pathBeside = (path: string, from: string): string => (isAbsolute(path) ? path : join(dirname(from), path));
+
 /** A file as named in another one. */
 const beside: Include = (path, from) => {
-  const name = isAbsolute(path) ? path : join(dirname(from), path);
+  const name = pathBeside(path, from);
   try {
     return { name, text: readTextFile(name) };
   } catch (error) {
@@ -199,7 +212,14 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const lab = mistakes.attempt(() => labOf(source, { ...shape, seed: seed ?? shape.seed }));
   // They may name sites too.
   if (lab === undefined) mistakes.raise();
+  const histories: Record<string, PackedSeries> = {};
+  const storeSeries = (series: PackedSeries): string => {
+    const digest = createHash('sha256').update(JSON.stringify(series)).digest('hex');
+    histories[digest] = series;
+    return digest;
+  };
   const known = { ...knownOf(hosts, shape.outside), ...(shape['outside-host'] && { outsideHost: OUTSIDE_HOST }),
+    historyOf: lookupIn(source), storeSeries,
     underlay: knownUnderlay(lab!, Object.keys(shape.outside ?? {}).length) };
   const reader = new StepReader(source, known, deployed?.deployment, shape.measure);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
@@ -220,6 +240,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     ...(shape.swarm && { formsSwarm: true }),
     lab: { ...lab!, ...images && { images }, ...deployed?.lab,
       ...stormLimitOf(checks!.always, [...steps, ...meanwhile ?? []]),
+      ...(Object.keys(histories).length > 0 && { histories }),
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },
     thinkTimeNs: shape['think-time'],
     ...(isExport(source.value as Record<string, unknown>) && { keepsIntervals: true }),

@@ -6,6 +6,7 @@ import { readIgnore } from '@netreel/patterns';
 import type { LabImages, LabSpec, SharedFolder } from '@netreel/sim';
 import { z } from 'zod';
 import type { CompareVersions } from './compose/checkout.js';
+import type { OtherHistories } from './history/read.js';
 import { text, word } from './values.js';
 
 /** What decides about the files of a Compose project. All paths are absolute. */
@@ -55,6 +56,7 @@ export interface ShareFolders {
   /** The lab's date in seconds since 1970, given its images and files. */
   chooseDate?: (question: DateQuestion) => number | undefined;
   compare?: CompareVersions;
+  readHistory?: OtherHistories;
   /** Takes warnings about the scenario's text. */
   notice?: (text: string) => void;
 }

@@ -1,5 +1,6 @@
 // The scenario of a run or a task, whose lab was made earlier and has decided the engine.
 
+import { EXIT, UserError } from '@netreel/errors';
 import { type EngineVersion, type LabSpec, engineProfile } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import { ScenarioText } from './position.js';
@@ -14,5 +15,7 @@ export function storedSource(name: string, text: string, lab: LabSpec, added?: r
 }
 
 export function readStoredScenario(name: string, text: string, lab: LabSpec, added?: readonly string[]): Scenario {
-  return scenarioOf(storedSource(name, text, lab, added), lab.seed);
+  const scenario = scenarioOf(storedSource(name, text, lab, added), lab.seed);
+  if (Object.keys(scenario.lab.histories ?? {}).every((digest) => lab.histories?.[digest])) return scenario;
+  throw new UserError(EXIT.wrong, 'this replay is too long to be added to a run; play a part of it, as with for: 1h');
 }

@@ -6,13 +6,25 @@ import type { z } from 'zod';
 import { EFFECTS } from '../src/faults/kinds.js';
 import { faultShape } from '../src/faults/shape.js';
 import { measureShape } from '../src/measure/shape.js';
+import { migrated } from '../src/migration.js';
 import { scenarioOf } from '../src/read.js';
 import { ScenarioData } from '../src/scenario-data.js';
 import { alwaysShape, happeningShape, scenarioShape, stepOptions } from '../src/shape.js';
 import { STEP_ACTIONS } from '../src/step-actions.js';
 import { workloadShape } from '../src/workloads/shape.js';
 import { type Mapping, ShapeValues, pick } from './shape-values.js';
-import { COMMANDS, HOSTS, MEASURES, NAMES, QUANTITIES, SET_UP, SURROUNDINGS, SWARM, WORKLOADS } from './vocabulary.js';
+import {
+  COMMANDS,
+  HISTORIES,
+  HOSTS,
+  MEASURES,
+  NAMES,
+  QUANTITIES,
+  SET_UP,
+  SURROUNDINGS,
+  SWARM,
+  WORKLOADS,
+} from './vocabulary.js';
 
 export type WrittenScenario = Mapping & { readonly steps: readonly Mapping[] };
 
@@ -135,7 +147,7 @@ class Generator {
     if (part === 'fault') {
       const kind = EFFECTS.find((each) => each === key) ?? this.pick(EFFECTS);
       const lasts = this.random.chance(1, 8) ? {} : { for: this.pick(['500ms', '3s', '8s']) };
-      return { [kind]: this.draw(faultShape.shape[kind]), ...lasts };
+      return { [kind]: kind === 'replay' ? this.pick(HISTORIES) : this.draw(faultShape.shape[kind]), ...lasts };
     }
     const starts: readonly Mapping[] = part === 'measure' ? MEASURES : WORKLOADS;
     const fitting = starts.filter((each) => key in each);
@@ -178,7 +190,7 @@ class Generator {
     for (let attempt = 0; attempt < attempts; attempt++) {
       const text = JSON.stringify(candidate());
       try {
-        scenarioOf(new ScenarioData(JSON.parse(text)));
+        scenarioOf(new ScenarioData(migrated(JSON.parse(text), text)));
         this.scenario = JSON.parse(text) as WrittenScenario;
         return true;
       } catch (error) {

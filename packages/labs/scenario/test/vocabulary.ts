@@ -108,6 +108,12 @@ export const MEASURES = [
   { of: ['answers', 2], take: 'ratio' },
 ];
 
+export const HISTORIES = [
+  'time,rtt,loss\n0,20ms,0\n1s,300ms,10%\n2s,40ms,100%\n3s,20ms,0',
+  'time,delay,rate\n0,5ms,1Mbit\n1s,50ms,0\n2s,5ms,64kbit',
+  'time,from,to,rtt,host,container,state\n0,host1,host2,30ms\n1s,,,,,db,killed\n2s,,,,host4,,down\n4s,,,,,,end',
+];
+
 export const NAMES = [
   ...HOSTS,
   'hosts',

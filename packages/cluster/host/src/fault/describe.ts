@@ -2,7 +2,7 @@
 
 import { declarationOf, isAboutTraffic } from './effects/all.js';
 import { percent } from './effects/spelling.js';
-import type { FaultRule, TrafficMatch } from './rule.js';
+import type { FaultRule, InsideMatch, TrafficMatch } from './rule.js';
 
 const some = (names: readonly string[], all: string): string => (names.length === 0 ? all : names.join(', '));
 
@@ -19,19 +19,25 @@ function trafficText(traffic: TrafficMatch): string {
   ].filter((word) => word !== undefined).join(' ');
 }
 
+/** Whether it drops what a container exchanges with its peers. */
+export const isIsolation = (rule: FaultRule): rule is FaultRule & { readonly inside: Required<InsideMatch> } =>
+  rule.inside?.peers !== undefined && rule.effect.kind === 'loss';
+
 /** One line without the rule's name and end. */
 export function describeFault(rule: FaultRule): string {
   const { from, to, effect, chancePpm, count, inside } = rule;
   const what = declarationOf(effect).words(effect, rule);
   const which = trafficText(rule.traffic);
   const times = count === 0 ? '' : `, ${count} times`;
-  if (inside?.peers !== undefined) {
+  if (isIsolation(rule)) {
+    const { inside } = rule;
     const way = inside.direction === 'both' ? '' : inside.direction === 'in' ? ', inbound' : ', outbound';
     return `${inside.container} isolated from ${some(inside.peers, 'all')}${way}${
       chancePpm < 1_000_000 ? `, ${percent(chancePpm)}` : ''}${which === '' ? '' : `: ${which}`}${times}`;
   }
   const restored = 'restore' in effect && effect.restore === true ? ', restored at the end' : '';
   const path = !isAboutTraffic(rule) ? `on ${some(from, 'all hosts')}`
+    : inside?.peers !== undefined ? `${inside.container} to ${some(inside.peers, 'all')}`
     : inside !== undefined ? `${inside.direction === 'both' ? 'at' : inside.direction} ${inside.container}`
       : `${some(from, 'all')} to ${some(to, 'all')}`;
   return `${path}: ${what}${which === '' ? '' : ` of ${which}`}${times}${restored}`;

@@ -2,10 +2,12 @@
 // add up, a copy takes the delays that follow, and nobody brings back what was lost.
 
 import { TailDrop } from '@netreel/kernel';
-import { type RandomStream, type SimTime, serialisationNs } from '@netreel/sim';
+import type { RandomStream, SimTime } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, type Frame, IPV4, IPV4_FRAGMENT, read16 } from '@netreel/wire';
+import { type Serialiser, serialiserOf } from '../links/rate.js';
 import { CorrelatedDraws, strayNs } from './distribution.js';
 import type { TrafficEffect } from './effects/all.js';
+import type { PathReplay } from './effects/replays.js';
 import type { FaultRule } from './rule.js';
 import type { Traffic } from './traffic.js';
 
@@ -37,7 +39,8 @@ export interface Strike {
  * `draws`: the rule's own on this path, so that one rule never shifts another's. `backlog`: when each message in the
  * queue of a `bandwidth` rule will have left.
  */
-export function strikeOf(rule: FaultRule, effect: TrafficEffect, draws: RandomStream, backlog: SimTime[]): Strike {
+export function strikeOf(rule: FaultRule, effect: Exclude<TrafficEffect, PathReplay>, draws: RandomStream,
+  backlog: SimTime[]): Strike {
   const lose = (fate: Fate): void => { fate.lostTo = rule.id; };
   switch (effect.kind) {
     case 'loss': return (_traffic, fate) => lose(fate);
@@ -66,7 +69,7 @@ export function strikeOf(rule: FaultRule, effect: TrafficEffect, draws: RandomSt
       if (frame === undefined) lose(fate);
       else corrupt(frame, effect.bytes, draws);
     };
-    case 'bandwidth': return bottleneck(effect.bitsPerSecond, effect.queue, backlog, new TailDrop(() => draws), lose);
+    case 'bandwidth': return bottleneck(serialiserOf(effect.bitsPerSecond), effect.queue, backlog, draws, lose);
     case 'mtu': return ({ frame }, fate) => {
       if (frame === undefined || frame.length - ETHERNET.LENGTH <= effect.mtu) return;
       const mayBeCut = !hasDontFragment(frame);
@@ -80,8 +83,9 @@ export function strikeOf(rule: FaultRule, effect: TrafficEffect, draws: RandomSt
 }
 
 /** A line that sends one after the other; `queue` may wait before it. */
-function bottleneck(bitsPerSecond: number, queue: number, leavesAt: SimTime[], tail: TailDrop,
+export function bottleneck(serialise: Serialiser, queue: number, leavesAt: SimTime[], draws: RandomStream,
   lose: (fate: Fate) => void): Strike {
+  const tail = new TailDrop(() => draws);
   let busyUntil = leavesAt.at(-1) ?? 0;
   return ({ frame }, fate, now) => {
     const arrivesAt = now + fate.delayNs;
@@ -92,7 +96,7 @@ function bottleneck(bitsPerSecond: number, queue: number, leavesAt: SimTime[], t
       return;
     }
     const from = busyUntil > arrivesAt ? busyUntil : arrivesAt;
-    busyUntil = from + serialisationNs(frame?.length ?? CONTROL_BYTES, bitsPerSecond);
+    busyUntil = serialise(frame?.length ?? CONTROL_BYTES, from);
     leavesAt.push(busyUntil);
     if (from > arrivesAt) (fate.waits ??= []).push([fate.delayNs, from - now]);
     fate.delayNs += busyUntil - arrivesAt;

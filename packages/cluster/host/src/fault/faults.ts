@@ -1,11 +1,13 @@
 // The faults of one node: takes orders, lets rules go when their time is over, and says what becomes of a message.
 
-import { type AnyRecord, MILLISECOND, type Machine, NEVER, type SimTime, assert } from '@netreel/sim';
+import { type AnyRecord, MILLISECOND, type Machine, NEVER, type RandomStream, type SimTime,
+  assert } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 import { SideEffectRecorder } from '../side-effects/recorder.js';
 import { type Fate, type Strike, strikeOf, unharmed } from './fate.js';
 import { type KnownNetwork, isFrom, isOnPath, matcherOf } from './match.js';
 import { type MachineEffect, type NameEffect, type TrafficEffect, hasTrait, isAboutTraffic } from './effects/all.js';
+import { type ReplayPlace, isInOutage, replayStrike } from './replay.js';
 import { type FaultMetObserver, type FaultRule, STRUCK_SUFFIX } from './rule.js';
 import { type FaultRules, isOfFault, ruleOf } from './tables.js';
 import type { Traffic } from './traffic.js';
@@ -30,6 +32,8 @@ interface Asked {
   /** How many messages in a row it has dropped, damaged or held back. */
   keptRun: number;
 }
+
+type TrafficRule = FaultRule & { readonly effect: TrafficEffect };
 
 const PPM = 1_000_000;
 /** TCP takes a segment for lost that is delayed so long: TCP_RTO_MIN. */
@@ -57,8 +61,8 @@ export class Faults {
   private readonly backlogs = new Map<string, SimTime[]>();
   /** Whom faults of the machine itself concern. */
   own: MachineFaults | undefined = undefined;
-  /** Set in a frozen copy of a lab: rules no longer end with their time. */
-  isLasting = false;
+  /** Set in a frozen copy of a lab: rules no longer end or change with the time. */
+  frozenAt: SimTime | undefined = undefined;
   /** Like the rules, it outlasts a loss of power. */
   readonly sideEffects: SideEffectRecorder;
 
@@ -83,7 +87,7 @@ export class Faults {
 
   /** A rule of traffic counts once a message fits it, even if chance spares that message. */
   private recordMet(rule: FaultRule): void {
-    if (this.metRules.has(rule) || this.isLasting) return;
+    if (this.metRules.has(rule) || this.frozenAt !== undefined) return;
     this.metRules.add(rule);
     this.machine.emit({ type: 'FaultMet', rule: rule.id } as AnyRecord);
   }
@@ -91,13 +95,25 @@ export class Faults {
   /** Takes an order about faults; false when the input is about something else. */
   onInput(input: AnyRecord): boolean {
     if (input.type === 'FaultOrdered') {
-      this.add(ruleOf((input as unknown as { rule: unknown }).rule));
+      const rule = ruleOf((input as unknown as { rule: unknown }).rule);
+      const { effect } = rule;
+      this.add(effect.kind === 'replay' ? { ...rule, effect: { ...effect, beganAt: this.machine.trueNow() } } : rule);
       return true;
     }
     if (input.type !== 'FaultLifted') return false;
     const { id } = input as unknown as { id: string };
     for (const each of [...this.rules.keys()]) if (isOfFault(each, id)) this.remove(each);
     return true;
+  }
+
+  /** For a copy of the lab that is probed. */
+  freeze(): void {
+    const { machine } = this;
+    this.frozenAt = machine.trueNow();
+    for (const rule of [...this.rules.values()]) {
+      if (rule.effect.kind !== 'replay' || !isInOutage(rule.effect, machine.lab, this.frozenAt)) continue;
+      machine.emit({ type: 'FaultAdded', rule: { ...rule, effect: { ...rule.effect, isInOutage: true } } } as AnyRecord);
+    }
   }
 
   /** What becomes of a message on the underlay; undefined when no rule is for this path. */
@@ -133,7 +149,7 @@ export class Faults {
     this.paths.clear();
     if (rule.until < NEVER) {
       machine.schedule(rule.until, { outside: true, fire: () => {
-        if (this.rules.get(rule.id) === rule && !this.isLasting) this.remove(rule.id);
+        if (this.rules.get(rule.id) === rule && this.frozenAt === undefined) this.remove(rule.id);
       } }, undefined);
     }
     this.own?.changed();
@@ -177,7 +193,8 @@ export class Faults {
     concerns?: (rule: FaultRule) => boolean): Fate | undefined {
     let asked = this.paths.get(path);
     if (asked === undefined) {
-      asked = [...this.rules.values()].filter(isAboutTraffic).filter(isFor).map((rule) => this.askedOn(path, rule));
+      asked = [...this.rules.values()].filter(isAboutTraffic).filter(isFor)
+        .map((rule) => this.askedOn(path, nodes, rule));
       this.paths.set(path, asked);
     }
     if (asked.length === 0) return undefined;
@@ -218,22 +235,33 @@ export class Faults {
     if (count >= rule.count && this.rules.has(rule.id)) this.remove(rule.id);
   }
 
-  private askedOn(path: string, rule: FaultRule & { readonly effect: TrafficEffect }): Asked {
+  private askedOn(path: string, nodes: readonly string[], rule: TrafficRule): Asked {
     let memories = this.memories.get(rule.id);
     if (memories === undefined) this.memories.set(rule.id, memories = new Map());
     let asked = memories.get(path);
-    if (asked === undefined) memories.set(path, asked = this.firstAsked(path, rule));
+    if (asked === undefined) memories.set(path, asked = this.firstAsked(path, nodes, rule));
     return asked;
   }
 
-  private firstAsked(path: string, rule: FaultRule & { readonly effect: TrafficEffect }): Asked {
+  private firstAsked(path: string, nodes: readonly string[], rule: TrafficRule): Asked {
     const draws = this.machine.random(`fault/${rule.id}/${path}`);
     // At a container's link the place tells the network: the frame is in no tunnel there.
     const { networks: _networks, ...anyNetwork } = rule.traffic;
     const traffic = rule.inside === undefined ? rule.traffic : anyNetwork;
     const backlog = this.takeBacklog(path, rule);
-    const strike = strikeOf(rule, rule.effect, draws, backlog);
+    const { effect } = rule;
+    const strike = effect.kind === 'replay' ? replayStrike(effect, this.replayPlace(rule, nodes, draws))
+      : strikeOf(rule, effect, draws, backlog);
     return { rule, matches: matcherOf(traffic, this.networks), strike, backlog, keptRun: 0,
       strikes: rule.chancePpm >= PPM ? () => true : () => draws.chance(rule.chancePpm, PPM) };
+  }
+
+  private replayPlace({ id }: FaultRule, nodes: readonly string[], draws: RandomStream): ReplayPlace {
+    const { machine } = this;
+    const { lab } = machine;
+    const [sender, target] = nodes.map((node) => lab.nodes.findIndex(({ name }) => name === node));
+    return { lab, draws, latencyNs: target === undefined ? 0 : machine.underlay.delayNs(sender!, target),
+      now: () => machine.trueNow(), frozenAt: () => this.frozenAt, lose: (fate) => { fate.lostTo = id; },
+      noteOutage: () => machine.emit({ type: 'FaultStruck', rule: id, detail: 'met an outage' } as AnyRecord) };
   }
 }

@@ -55,6 +55,7 @@ export function needsPackets({ inside, effect, traffic }: FaultRule): boolean {
   const { plane, kinds, networks, bytesLeast, bytesMost, subnets, opening, interfaces } = traffic;
   if ((inside ?? plane ?? kinds ?? networks) !== undefined) return false;
   if (effect.kind === 'delay' && 2 * (effect.delayNs + effect.jitterNs) >= CALL_TIMEOUT_NS) return true;
+  if (effect.kind === 'replay' && 2 * effect.mostDelayNs >= CALL_TIMEOUT_NS) return true;
   return effect.kind === 'mtu' || (bytesLeast ?? bytesMost ?? subnets ?? opening ?? interfaces) !== undefined;
 }
 

@@ -38,11 +38,11 @@ export interface InsideMatch {
   readonly network: string;
   /** Seen from the container. */
   readonly direction: 'in' | 'out' | 'both';
-  /** Makes the rule an isolation, which spares ARP: from these containers, or from everybody if there are none. */
+  /** The containers at the other end, or everybody if there are none. A rule with peers spares ARP. */
   readonly peers?: readonly string[];
 }
 
-/** Ends the id of the rule that a host adds when a rule of the kind `after-file-calls` strikes. */
+/** Ends the id of the rule that a host adds when a rule strikes that has waited for file calls or for a downtime. */
 export const STRUCK_SUFFIX = '/struck';
 
 /** Hears that the rule with this id has had an effect on something. */

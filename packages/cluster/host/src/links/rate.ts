@@ -83,7 +83,7 @@ function integralsOf({ timesNs, values, periodNs }: StepSeries): number[] {
 
 const stepAt = ({ timesNs }: StepSeries, offsetNs: number): number => countBelow(timesNs, offsetNs + 1) - 1;
 
-function countBelow(sorted: readonly number[], bound: number): number {
+export function countBelow(sorted: readonly number[], bound: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -1,8 +1,8 @@
 // netreel check: whether a scenario file is right, and what it comes to, without running it.
 
-import { UserError } from '@netreel/errors';
+import { EXIT, UserError } from '@netreel/errors';
 import { presentFolders, unusedEntries } from '@netreel/share';
-import { combinationsOf, schemaText } from '@netreel/scenario';
+import { TableError, combinationsOf, describeHistory, isInline, readHistoryFile, schemaText } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 import { openFile } from './file-runs.js';
 import { checkRelativeMeasures } from './relative-measures.js';
@@ -11,7 +11,7 @@ export function checkCommand(context: CommandContext, files: readonly string[], 
   const mistakes: UserError[] = [];
   for (const file of files) {
     try {
-      checkFile(context, file, options);
+      checkScenarioOrHistory(context, file, options);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       mistakes.push(error);
@@ -20,9 +20,30 @@ export function checkCommand(context: CommandContext, files: readonly string[], 
   if (mistakes.length > 0) throw new UserError(mistakes[0]!.exit, mistakes.map(({ message }) => message).join('\n'));
 }
 
+function checkScenarioOrHistory(context: CommandContext, file: string, options: { seed?: number }): void {
+  try {
+    checkFile(context, file, options);
+  } catch (error) {
+    if (!(error instanceof UserError) || /\.ya?ml$/i.test(file)) throw error;
+    checkHistory(context, file, error);
+  }
+}
+
+/** `asScenario` is why the file is no scenario. */
+function checkHistory(context: CommandContext, file: string, asScenario: UserError): void {
+  try {
+    const history = readHistoryFile(file, presentFolders(context).readHistory);
+    if (history === undefined) throw asScenario;
+    context.out(`${file}: ${describeHistory(history).join('\n  ')}\n`);
+  } catch (error) {
+    if (!(error instanceof TableError)) throw error;
+    throw new UserError(EXIT.wrong, `${asScenario.message}\nIt is no history either: ${error.within(file)}`);
+  }
+}
+
 function checkFile(context: CommandContext, file: string, options: { seed?: number }): void {
   const opened = openFile(file, presentFolders(context), options);
-  const { first: { scenario, text }, sweep, read } = opened;
+  const { first: { scenario, text, histories }, sweep, read } = opened;
   checkRelativeMeasures(opened, []).forEach(context.notice);
   const runs = sweep.size === 0 ? [] : combinationsOf(sweep, file, text);
   for (const run of runs) if (run.seed === runs[0]!.seed) read(run);
@@ -37,6 +58,9 @@ function checkFile(context: CommandContext, file: string, options: { seed?: numb
   const what = `${counted(commands, 'command')}, ${counted(faults, 'fault')}`;
   context.out(`${file}: ${counted(hosts, 'host')}, ${counted(steps.length, 'step')} (${what}), ` +
     `${counted(checks, 'check')} of the whole lab${swept}\n`);
+  for (const [name, history] of histories) {
+    context.out(`  ${isInline(name) ? 'a table in the scenario' : name}: ${describeHistory(history).join('\n    ')}\n`);
+  }
 }
 
 /** Prints the JSON Schema of scenario files. */

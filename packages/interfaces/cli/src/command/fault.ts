@@ -7,10 +7,10 @@ import type { Command } from 'commander';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { EXIT, UserError } from '@netreel/errors';
-import { problemsOf, draw, type FaultError, type KnownNodes, faultError, rulesOf, type FaultShape, faultShape, knownOf,
-  isFlag } from '@netreel/scenario';
-import { type FaultRequest, type LabState, inventoryOf, mustFindLab, needsInventory, withNames,
-  orderControl } from '@netreel/lab';
+import { problemsOf, draw, type FaultError, type KnownNodes, faultError, faultStepOf, type FaultShape, faultShape,
+  historyLookup, kindOfEnd, knownOf, isFlag, readHistoryFile } from '@netreel/scenario';
+import { type FaultRequest, type LabState, hasContainer, inventoryOf, mustFindLab, needsInventory,
+  withNames, orderControl } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 export function addFaultOptions(add: Command): void {
@@ -24,20 +24,25 @@ export function addFaultOptions(add: Command): void {
 export async function addFault(context: CommandContext, command: Command,
   options: Readonly<Record<string, string | true>>): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  const known = liveKnown(state);
+  const nodes = liveKnown(state);
   // Which lab is meant is no part of the fault.
   const about = command.options.filter(({ long }) => long !== '--name');
   const written = Object.fromEntries(about.flatMap((option): [string, unknown][] => {
     const value = options[option.attributeName()];
     return value === undefined ? []
-      : [[option.long!.slice(2), drawn(option.long!, valueOf(option.long!, value), known.hosts)]];
+      : [[option.long!.slice(2), drawn(option.long!, valueOf(option.long!, value), nodes.hosts)]];
   }));
+  const ends = [written['from'] ?? [], written['to'] ?? []].flat();
+  const hasOtherEnds = 'replay' in written || ends.some((name) => kindOfEnd(String(name), nodes) === undefined);
+  const inventory = hasOtherEnds ? await inventoryOf(state) : undefined;
+  const known = { ...nodes, historyOf: historyLookup(readHistoryFile),
+    mayBeContainer: (name: string) => hasContainer(inventory ?? [], name) };
   const read = readFault(written, known);
   const fault = !needsInventory(read) ? read
-    : unflawed(withNames(read, await inventoryOf(state)));
+    : unflawed(withNames(read, inventory ?? await inventoryOf(state)));
   const name = fault.id ?? Object.keys(written)[0]!;
-  await wishFaults(context, { add: { name, rules: rulesOf(fault, name, known),
-    ...(fault.for === undefined ? {} : { forNs: fault.for }) } });
+  const { rules, forNs } = faultStepOf(fault, name, known);
+  await wishFaults(context, { add: { name, rules, ...(forNs !== undefined && { forNs }) } });
 }
 
 /** A fault as it was typed; a user's mistake names the option. */
@@ -67,7 +72,8 @@ Pick<LabState, 'hosts' | 'nodes' | 'outside' | 'underlay'>): KnownNodes {
  * a bar each host is alone.
  */
 function valueOf(option: string, text: string | true): unknown {
-  if (text === true) return text;
+  if (text === true || option === '--replay') return text;
+  if (option === '--map' && text.includes('=')) return Object.fromEntries(text.split(',').map((pair) => pair.trim().split('=')));
   if (option === '--partition' && !text.includes('[')) {
     return text.split(text.includes('|') ? '|' : ',').map((group) => group.split(',').map((name) => name.trim()));
   }

@@ -74,6 +74,8 @@ export const LAB_FIELDS: Fields = {
   startTimesFrom: keyed('start-times-from', writeDuration),
   images: { what: 'some settings of images', keys: imageKeys },
   outside: { what: 'the outside services' },
+  // They follow from the steps.
+  histories: null,
   clone: keyed('clone', ({ unseen, sshClient, sshPorts, readAt, tunnels, evidence, changes }) => ({
     'read-at': readAt,
     unseen,

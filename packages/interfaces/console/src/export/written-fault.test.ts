@@ -1,5 +1,5 @@
 import type { FaultRule } from '@netreel/host';
-import { EFFECTS, faultShape, knownOf, rulesOf } from '@netreel/scenario';
+import { EFFECTS, faultShape, historyLookup, knownOf, rulesOf } from '@netreel/scenario';
 import { writtenFaults } from './written-fault.js';
 
 const FAULTS = [
@@ -65,9 +65,19 @@ const FAULTS = [
   { bitflip: ['x', 'y'], bits: 3, truncate: 'x', path: '/data/*.log', bytes: 9 },
   { bitflip: 'x', truncate: 'x' },
   { 'start-order': ['y', 'x'] },
+  { delay: '5ms', from: 'x', to: ['y', 'z'] },
+  { loss: '5%', from: 'x', to: 'y' },
+  { replay: 'time,rtt,loss\n0,20ms,0\n2s,1s,5%', from: 'a', to: ['b', 'c'] },
+  { replay: 'time,rate\n0,1Mbit\n2s,0', from: 'x', to: 'y', queue: 5 },
+  { replay: 'time,host,container,state\n0,a,,down\n1s,,x,killed\n3s,a,,up\n3s,,x,up' },
 ];
 
-const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', knownOf(['a', 'b', 'c', 'd']));
+const known = {
+  ...knownOf(['a', 'b', 'c', 'd']),
+  mayBeContainer: () => true,
+  historyOf: historyLookup(() => undefined),
+};
+const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', known);
 const unnamed = (rules: readonly FaultRule[]): FaultRule[] => rules.map((rule) => ({ ...rule, id: '' }));
 
 it.each(FAULTS)('%j is written so that it comes to the same rules', (fault) => {

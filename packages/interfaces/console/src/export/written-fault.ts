@@ -1,6 +1,6 @@
 // The inverse of `rulesOf`: the faults of a scenario that come to the recorded rules.
 
-import { type FaultKeys, type FaultRule, STRUCK_SUFFIX, declarationOf } from '@netreel/host';
+import { type FaultKeys, type FaultRule, STRUCK_SUFFIX, declarationOf, isIsolation } from '@netreel/host';
 
 const ALWAYS_PPM = 1_000_000;
 
@@ -16,6 +16,7 @@ export function writtenFaults(rules: readonly FaultRule[]): FaultKeys[] {
   ];
   const others = rules
     .filter((rule) => !cuts.includes(rule) && !ring.includes(rule) && !rule.id.endsWith(STRUCK_SUFFIX))
+    .filter(({ effect }) => effect.kind !== 'replay' || !effect.isReturn)
     .map((rule) => {
       const effect = effectOf(rule);
       // The effect stands first, and wins over the scope.
@@ -32,6 +33,12 @@ export function writtenFaults(rules: readonly FaultRule[]): FaultKeys[] {
 
 function scopeOf({ from, to, traffic, inside, chancePpm, count }: FaultRule): FaultKeys {
   const { kinds, plane, protocol, ports, subnets, networks, about, opening, bytesLeast, bytesMost } = traffic;
+  const ends = inside?.peers && {
+    from: inside.container,
+    to: inside.peers,
+    container: undefined,
+    direction: undefined,
+  };
   return {
     from,
     to,
@@ -50,11 +57,12 @@ function scopeOf({ from, to, traffic, inside, chancePpm, count }: FaultRule): Fa
     'direction': inside?.direction === 'both' ? undefined : inside?.direction,
     'chance': chancePpm === ALWAYS_PPM ? undefined : `${chancePpm / (ALWAYS_PPM / 100)}%`,
     'times': count || undefined,
+    ...ends,
   };
 }
 
 function effectOf(rule: FaultRule): FaultKeys {
-  const { effect, inside } = rule;
-  if (inside?.peers !== undefined) return { isolate: inside.container, from: inside.peers, container: undefined };
-  return declarationOf(effect).written(effect, rule);
+  if (!isIsolation(rule)) return declarationOf(rule.effect).written(rule.effect, rule);
+  const { container, peers, direction } = rule.inside;
+  return { isolate: container, from: peers, to: undefined, direction: direction === 'both' ? undefined : direction };
 }

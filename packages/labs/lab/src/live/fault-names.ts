@@ -45,6 +45,10 @@ export function withNames(fault: FaultShape, lab: readonly (Inventory | string)[
     ?? { ...fault, ...changed } as FaultShape;
 }
 
+/** A host whose engine does not answer may have it. */
+export const hasContainer = (lab: readonly (Inventory | string)[], name: string): boolean =>
+  new Known('container', '', lab, (host) => host.containers).nameOf(name) !== undefined;
+
 const hostOf = (each: Inventory | string): string => (typeof each === 'string' ? each : each.host);
 
 /** All of a kind on some hosts. */

@@ -16,6 +16,12 @@ export const signedDuration = text.transform((given, context) => {
   return z.NEVER;
 });
 
+/** txqueuelen of an Ethernet device. */
+export const QUEUE_LENGTH = 1000;
+export const QUEUE_PARAMETER = count.describe(
+  `With bandwidth, or replay of a rate: queue length in messages (default: ${QUEUE_LENGTH})`,
+);
+
 /** What a power loss does to unsynced writes. */
 export const unsyncedFate = oneOf(['lost', 'kept', 'torn', 'random']);
 
@@ -60,10 +66,10 @@ export const FAULT_PARAMETERS = {
 /** A fault applies where all of its selectors match. */
 export const FAULT_SELECTORS = {
   'from': names.describe(
-    'Sending nodes, or the affected hosts: host or site names, hosts for all, router or overlay; with '
-      + 'isolate, containers or services',
+    'Senders, or the affected hosts: host or site names, hosts for all, router or overlay; with isolate or a '
+      + 'fault of traffic, also containers or services',
   ),
-  'to': names.describe('Receiving nodes'),
+  'to': names.describe('Receivers, of the same kind as from'),
   'interface': names.describe('Only traffic on these interfaces of the hosts in from and to, such as eth1'),
   'kind': names.describe('Message types, such as store asked or FrameCrossed'),
   'plane': oneOf(['data', 'control']).describe('data for frames, control for messages between engines and managers'),

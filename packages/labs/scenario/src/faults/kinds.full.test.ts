@@ -5,12 +5,14 @@ import { readBudget } from '../explore-budget.js';
 import { FAULT_PATTERNS, FAULT_TABLE } from './kinds.js';
 import { faultError, rulesOf } from './rules.js';
 import { faultShape } from './shape.js';
+import { readHistoryText } from '../history/read.js';
 import { ScenarioText } from '../position.js';
 import { knownOf } from '../read.js';
 
 const home = { name: 'home', hosts: ['host1'], hasNat: true, isGuarded: true };
 const underlay = { sites: [home], interfaces: ['eth0'], taken: [] };
-const known = { ...knownOf(['host1', 'host2', 'host3', 'host4']), outside: ['api.test'], underlay };
+const historyOf = () => readHistoryText('time,rtt\n0,20ms');
+const known = { ...knownOf(['host1', 'host2', 'host3', 'host4']), outside: ['api.test'], underlay, historyOf };
 const written = (text: string) => faultShape.parse(parse(`{ ${text} }`));
 
 it.each(Object.entries(FAULT_TABLE))('the example of %s is valid, and nodes agree on its scope', (name, row) => {

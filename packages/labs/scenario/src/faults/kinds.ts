@@ -10,6 +10,7 @@ import { FAULT_PARAMETERS, count } from './keys.js';
 import { leaderPattern } from './leader.js';
 import { onContainers, onHosts } from './outages.js';
 import { PROGRAM_FAULTS } from './programs.js';
+import { REPLAY_FAULT } from './replay.js';
 import { RING_FAULT } from './ring.js';
 import { type FaultKindRow, type PartialRule, type PatternRow, row } from './row.js';
 import { SITE_FAULTS } from './sites.js';
@@ -69,6 +70,7 @@ export const FAULT_TABLE = {
   }),
   'ring': RING_FAULT,
   ...TRAFFIC_FAULTS,
+  'replay': REPLAY_FAULT,
   'isolate': row({
     scope: 'veth',
     family: 'network',

@@ -1,10 +1,11 @@
 // What a row of the table of fault kinds consists of.
 
-import type { FaultEffect, FaultRule } from '@netreel/host';
+import type { FaultEffect, FaultRule, PackedSeries } from '@netreel/host';
 import type { Cidr } from '@netreel/wire';
 import type { FaultPattern, FaultTraits, KnownSite, ProgramPattern } from '@netreel/schedules';
 import type { Group } from '@netreel/world';
 import type { z } from 'zod';
+import type { HistoryLookup } from '../history/read.js';
 import type { FaultOptions, FaultParameter, FaultSelector } from './keys.js';
 
 /** What one rule of a kind adds to the selectors of its fault. `id` defaults to the kind's name. */
@@ -45,6 +46,11 @@ export interface KnownNodes {
   readonly underlay?: KnownUnderlay | undefined;
   /** Of the workloads so far; absent outside a scenario. */
   readonly groups?: readonly Group[];
+  /** Whether a name in `from` or `to` may be that of a container or a service. */
+  readonly mayBeContainer?: (name: string) => boolean;
+  readonly historyOf?: HistoryLookup;
+  /** Puts a long series into the lab, and returns its key. Absent for a lab that runs already. */
+  readonly storeSeries?: (series: PackedSeries) => string;
   /** Record types that cross between nodes. */
   readonly kinds: readonly string[];
   /** What they are all in, as messages call it: `this scenario`. */
@@ -84,7 +90,9 @@ export interface FaultKindRow<Value extends z.ZodType = z.ZodType, Own extends S
   readonly drawnForPrograms?: readonly ProgramPatternRow[];
   /** Why a value of the right shape does not fit this lab; with its key, if the mistake is under another one. */
   problem?(value: z.output<Value>, options: OptionsWith<Own>, known: KnownNodes): FaultError | string | undefined;
-  rules(value: z.output<Value>, options: OptionsWith<Own>): PartialRule[];
+  /** Set for a kind that ends by itself, and then at the latest. */
+  lengthNs?(value: z.output<Value>, options: OptionsWith<Own>, known: KnownNodes): number;
+  rules(value: z.output<Value>, options: OptionsWith<Own>, known: KnownNodes): PartialRule[];
 }
 
 /** Infers the types of a row's value and parameters. */

@@ -1,8 +1,9 @@
 // Validates a written fault against a lab, and expands it to the rules that nodes receive.
 
-import type { FaultRule, InsideMatch, TrafficMatch } from '@netreel/host';
+import { type FaultRule, type InsideMatch, type TrafficMatch, isAboutTraffic } from '@netreel/host';
 import { NEVER } from '@netreel/sim';
 import { groupOfLeader } from '@netreel/world';
+import { ALL, atEnds, expanded, hostsOfSite, kindOfEnd } from './ends.js';
 import { FAULT_SELECTORS, type FaultSelector } from './keys.js';
 import { EFFECTS, type EffectName, FAULT_TABLE, PARAMETERS, parametersOf } from './kinds.js';
 import { leaderError } from './leader.js';
@@ -30,8 +31,8 @@ export function faultError(fault: FaultShape, known: KnownNodes): FaultError | u
     return { path: ['to'], problem: 'to cannot be combined with container; use direction instead' };
   }
   return isolationError(fault) ?? selectorError(fault) ?? parameterError(fault) ?? unknownKind(fault, known)
-    ?? leaderError(fault, known) ?? unknownNode(fault, known) ?? kindError(fault, known)
-    ?? interfaceError(fault, known) ?? switchError(fault, known);
+    ?? leaderError(fault, known) ?? unknownNode(fault, known) ?? containerEndError(fault, known)
+    ?? kindError(fault, known) ?? interfaceError(fault, known) ?? switchError(fault, known);
 }
 
 function kindError(fault: FaultShape, known: KnownNodes): FaultError | undefined {
@@ -77,13 +78,6 @@ function switchError(fault: FaultShape, known: KnownNodes): FaultError | undefin
     problem: `no link joins these ends; ${named} is linked to ${choices(switches.get(named)!)}` };
 }
 
-/** The hosts whose eth0 is in the site of that name. A node of the same name comes first. */
-const hostsOfSite = (name: string, { nodes, underlay }: KnownNodes): readonly string[] | undefined =>
-  (nodes.includes(name) ? undefined : underlay?.sites.find((site) => site.name === name)?.hosts);
-
-const expanded = (names: readonly string[] | undefined, known: KnownNodes): readonly string[] =>
-  (names ?? []).flatMap((each) => (each === ALL ? known.hosts : hostsOfSite(each, known) ?? [each]));
-
 const valueOf = (fault: FaultShape, kind: EffectName, known: KnownNodes): unknown =>
   (FAULT_TABLE[kind].names === 'hosts' ? expanded(fault[kind] as string[], known) : fault[kind]);
 
@@ -128,9 +122,12 @@ function unknownNode(fault: FaultShape, known: KnownNodes): FaultError | undefin
   const { hosts, place: lab } = known;
   const nodes = [...known.nodes, ...Object.keys(known.underlay?.switches ?? {})];
   type Named = [path: readonly PropertyKey[], names: readonly string[] | undefined, known: readonly string[]];
+  const isOfTraffic = kindsIn(fault).every((kind) => FAULT_TABLE[kind].scope === 'traffic');
+  const ends = [...nodes, ...[...fault.from ?? [], ...fault.to ?? []].filter((name) =>
+    isOfTraffic && kindOfEnd(name, known) === 'container')];
   const named: Named[] = [
     ...(fault.partition ?? []).map((group, place): Named => [['partition', place], group, nodes]),
-    [['from'], fault.isolate === undefined ? fault.from : [], nodes], [['to'], fault.to, nodes],
+    [['from'], fault.isolate === undefined ? fault.from : [], ends], [['to'], fault.to, ends],
     ...kindsIn(fault).filter((kind) => FAULT_TABLE[kind].names === 'hosts')
       .map((kind): Named => [[kind], fault[kind] as string[], hosts]),
   ];
@@ -149,25 +146,46 @@ function unknownNode(fault: FaultShape, known: KnownNodes): FaultError | undefin
   return undefined;
 }
 
-/** Stands for every host. */
-const ALL = 'hosts';
+/** Containers in `from` and `to` put a fault at their veths. */
+function containerEndError(fault: FaultShape, known: KnownNodes): FaultError | undefined {
+  const ends = fault.isolate === undefined ? [...fault.from ?? [], ...fault.to ?? []] : [];
+  const container = ends.find((name) => kindOfEnd(name, known) === 'container');
+  if (container === undefined) return undefined;
+  const node = ends.find((name) => kindOfEnd(name, known) === 'node');
+  if (node !== undefined) {
+    return { path: ['to'], problem: `from and to are both hosts or both containers, unlike ${node} and ${container}` };
+  }
+  const key = (['container', 'direction', 'interface'] as const).find((each) => fault[each] !== undefined);
+  return key && { path: [key], problem: `${key} cannot be combined with containers in from or to` };
+}
+
+/** How long a fault without flaw lasts; undefined until it is lifted. */
+export function lengthOf(fault: FaultShape, known: KnownNodes): number | undefined {
+  const lengths = kindsIn(fault).flatMap((kind) =>
+    (FAULT_TABLE[kind] as FaultKindRow).lengthNs?.(fault[kind], fault, known) ?? []).concat(fault.for ?? []);
+  return lengths.length === 0 ? undefined : Math.min(...lengths);
+}
 
 /** The rules of a fault without flaw; their ids are `name`, or begin with it. */
 export function rulesOf(fault: FaultShape, name: string, known: KnownNodes): FaultRule[] {
   const inScope = (scope: FaultScope, traffic: TrafficMatch): FaultRule[] => kindsIn(fault).flatMap((kind) => {
     const row: FaultKindRow = FAULT_TABLE[kind];
     if (row.scope !== scope) return [];
-    return row.rules(valueOf(fault, kind, known), fault).map((rule) => ({ id: `${name}/${rule.id ?? kind}`,
+    return row.rules(valueOf(fault, kind, known), fault, known).map((rule) => ({ id: `${name}/${rule.id ?? kind}`,
       from: expanded(rule.from ?? fault.from, known), to: expanded(rule.to ?? fault.to, known), traffic,
       chancePpm: rule.chancePpm ?? fault.chance ?? ALWAYS_PPM, count: rule.count ?? fault.times ?? 0, until: NEVER,
       effect: rule.effect, ...(rule.inside === undefined ? {} : { inside: rule.inside }) }));
   });
   const traffic = trafficOf(fault);
-  const onTraffic = inScope('traffic', traffic);
+  // A replay has rules for hosts and containers too.
+  const ofTraffic = inScope('traffic', traffic);
+  const onMachines = ofTraffic.filter((rule) => !isAboutTraffic(rule))
+    .map((rule) => ({ ...rule, traffic: {}, chancePpm: ALWAYS_PPM, count: 0 }));
+  const onTraffic = ofTraffic.filter(isAboutTraffic).flatMap((rule) => atEnds(rule, known));
   const atVeths = fault.container?.flatMap((container, index) => onTraffic.map((rule) =>
     ({ ...rule, id: index === 0 ? rule.id : `${rule.id}-${index + 1}`, inside: insideOf(fault, container) })));
   const rules = [...inScope('underlay', traffic), ...(atVeths ?? onTraffic), ...inScope('veth', traffic),
-    ...inScope('host', {}), ...inScope('dns', {})];
+    ...onMachines, ...inScope('host', {}), ...inScope('dns', {})];
   return rules.length === 1 ? [{ ...rules[0]!, id: name }] : rules;
 }
 

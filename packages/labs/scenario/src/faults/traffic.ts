@@ -3,13 +3,11 @@
 import type { FaultEffect } from '@netreel/host';
 import { MILLISECOND } from '@netreel/sim';
 import { z } from 'zod';
-import { count, faultDuration } from './keys.js';
+import { QUEUE_LENGTH, QUEUE_PARAMETER, count, faultDuration } from './keys.js';
 import { type PatternRow, row } from './row.js';
 import { bandwidth, flag, oneOf, share, whole } from '../values.js';
 
 export const ALWAYS_PPM = 1_000_000;
-/** txqueuelen of an Ethernet device. */
-const QUEUE_LENGTH = 1000;
 const SHARES = ['5%', '10%', '20%', '40%', '80%'];
 
 const discarding = (effect: FaultEffect, description: string, drawn: readonly PatternRow[] = []) =>
@@ -172,7 +170,7 @@ export const TRAFFIC_FAULTS = {
     description: 'Limit the bandwidth between each pair of nodes',
     value: bandwidth,
     example: '10Mbit',
-    ownParameters: { queue: count.describe('With bandwidth: queue length in messages (default: 1000)') },
+    ownParameters: { queue: QUEUE_PARAMETER },
     rules: (bitsPerSecond, { queue = QUEUE_LENGTH }) => [{ effect: { kind: 'bandwidth', bitsPerSecond, queue } }],
   }),
   mtu: row({

@@ -31,6 +31,6 @@ export function withinFile<T>(source: ScenarioSource, path: Path, file: string, 
     return read();
   } catch (error) {
     if (!(error instanceof TableError)) throw error;
-    throw source.error(path, `${file}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
+    throw source.error(path, error.within(file));
   }
 }

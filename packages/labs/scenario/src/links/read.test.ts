@@ -1,10 +1,13 @@
+import { readHistoryText } from '../history/read.js';
 import { readScenario } from '../read.js';
 import { readRoundTrips } from './round-trips.js';
-import { readTrace } from './trace.js';
+import { traceOf } from './trace.js';
+
+const readTrace = (text) => traceOf(readHistoryText(text));
 
 it.each([
   'time,rate,delay,loss\n0,1.5Mbit,20ms,0\n2s,0,30ms,0.5%',
-  'Ship, day 3;;;\r\n\r\nTime (s);Rate [Mbit/s];RTT (ms);Packet loss %\r\n0;1,5;40;0\r\n2;0;60;0,5\r\n;;;\r\n',
+  'Ship, day 3;;;\r\n\r\nTime (s);Rate [Mbit/s];RTT (ms);Packet loss %\r\n0;1,5;40;0\r\n2;0;60;0,9975\r\n;;;\r\n',
   ',time_ms,bw_kbps,latency_ms,loss_pct,note\n0,1000,1.5e3,20,0,"calm, dry"\n1,3000,0,30,.5,',
   'time (s);rate (bit/s);delay (us);loss (%)\n0;1.500.000;20.000,0;0\n2;0;30 000;0,5',
   'time (s);rate (Mbit/s);delay (ms);loss (%)\n0;1.500;20;0\n2;0;30;0.5',

@@ -14,17 +14,17 @@ import {
 } from '@netreel/sim';
 import { ETHERNET } from '@netreel/wire';
 import { type Path, withoutUndefined } from '../checked.js';
+import { lookupIn } from '../history/read.js';
 import { Mistakes } from '../mistakes.js';
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
-import { endNamed, readUnderlayFile } from './lookup.js';
+import { endNamed, readUnderlayFile, withinFile } from './lookup.js';
 import { repeatedLinkCaveats } from './repeated.js';
 import { readRoundTrips } from './round-trips.js';
-import type { Trace } from './series.js';
 import { type LinkShape, SWITCHED_DIRECTIONS_MAX, namesOf } from './shape.js';
 import { problemAmongSwitches, readSwitches } from './switches.js';
 import { TOPOLOGY_PATH, type Topology, expandTopology } from './topology/expand.js';
-import { readTrace } from './trace.js';
+import { type Trace, traceOf } from './trace.js';
 
 const PAIRS_MAX = 100_000;
 const DIRECTIONS_MAX = 2_000;
@@ -141,7 +141,10 @@ export class LinkReader {
 
   private traceOf(path: Path, entry: LinkShape): Trace {
     if (entry.trace === undefined) return {};
-    const { caveats = [], ...trace } = readUnderlayFile(this.source, [...path, 'trace'], entry.trace, readTrace);
+    const { caveats, trace } = withinFile(this.source, [...path, 'trace'], entry.trace, () => {
+      const history = lookupIn(this.source)(entry.trace!);
+      return { caveats: history.caveats, trace: traceOf(history) };
+    });
     for (const caveat of caveats) this.traceCaveats.add(`${entry.trace} ${caveat}`);
     const twice = (Object.keys(trace) as (keyof typeof trace)[]).find((key) => entry[key] !== undefined);
     if (twice !== undefined)

@@ -65,7 +65,7 @@ export const linkShape = z
     'trace': word
       .optional()
       .describe(
-        'A CSV file with rate, delay or loss over time, the output of ping -D or iperf3 -J, or a trace of Mahimahi',
+        'A recorded history of one path, as the fault replay takes it. It begins with the first workload, and repeats',
       ),
   })
   .refine(

@@ -11,6 +11,11 @@ export class TableError extends Error {
   ) {
     super(message);
   }
+
+  /** The message, with its place in front. */
+  within(file: string): string {
+    return `${file}${this.line === undefined ? '' : `:${this.line}`}: ${this.message}`;
+  }
 }
 
 export interface Row {

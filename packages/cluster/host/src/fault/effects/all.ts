@@ -7,6 +7,7 @@ import type { Declaration, Declarations, TraitName } from './declaration.js';
 import { FILE_EFFECTS, type FileEffect } from './files.js';
 import { HOST_EFFECTS, type HostEffect } from './hosts.js';
 import { NAME_EFFECTS, type NameEffect } from './names.js';
+import { DOWNTIME_EFFECTS, type DowntimeReplay } from './replays.js';
 import { ROUTER_EFFECTS, type RouterEffect } from './router.js';
 import { ALWAYS_PPM } from './spelling.js';
 import { TRAFFIC_EFFECTS, type TrafficEffect } from './traffic.js';
@@ -14,7 +15,14 @@ import { WORKLOAD_EFFECTS, type WorkloadEffect } from './workloads.js';
 
 export type { NameEffect, TrafficEffect };
 /** What happens to the machines in a rule's `from`. */
-export type MachineEffect = HostEffect | ClockEffect | ContainerEffect | FileEffect | RouterEffect | WorkloadEffect;
+export type MachineEffect =
+  | HostEffect
+  | ClockEffect
+  | ContainerEffect
+  | FileEffect
+  | RouterEffect
+  | WorkloadEffect
+  | DowntimeReplay;
 export type FaultEffect = TrafficEffect | NameEffect | MachineEffect;
 
 /** The effect of one kind. */
@@ -29,6 +37,7 @@ const EFFECTS: Declarations<FaultEffect> = {
   ...FILE_EFFECTS,
   ...ROUTER_EFFECTS,
   ...WORKLOAD_EFFECTS,
+  ...DOWNTIME_EFFECTS,
 };
 
 export const declarationOf = ({ kind }: FaultEffect): Declaration<FaultEffect> =>

@@ -3,6 +3,7 @@
 import { writeDuration } from '@netreel/sim';
 import type { FaultRule } from '../rule.js';
 import type { Declarations, FaultKeys } from './declaration.js';
+import { PATH_REPLAY, type PathReplay } from './replays.js';
 import { ALWAYS_PPM, durationIfAny, percent } from './spelling.js';
 
 export type Distribution = 'uniform' | 'normal' | 'pareto' | 'paretonormal';
@@ -39,7 +40,8 @@ export type TrafficEffect =
    * IP packets above it are lost. `answers`: who sent one that may not be cut is told by ICMP (RFC 1191 section 4), and
    * those that may be cut are let through.
    */
-  | { readonly kind: 'mtu'; readonly mtu: number; readonly answers: boolean };
+  | { readonly kind: 'mtu'; readonly mtu: number; readonly answers: boolean }
+  | PathReplay;
 
 const shareOf = ({ chancePpm }: FaultRule): string => (chancePpm < ALWAYS_PPM ? percent(chancePpm) : 'all');
 /** The value of these keys is the rule's chance. */
@@ -116,4 +118,5 @@ export const TRAFFIC_EFFECTS: Declarations<TrafficEffect> = {
     size: ({ mtu }) => String(mtu),
     written: ({ mtu, answers }) => ({ mtu, icmp: answers }),
   },
+  'replay': PATH_REPLAY,
 };

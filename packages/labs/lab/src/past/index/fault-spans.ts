@@ -1,6 +1,6 @@
 // Faults as people gave them. A partition is two rules, and every node records each: here it is one span.
 
-import { type FaultRule, declarationOf } from '@netreel/host';
+import { type FaultRule, STRUCK_SUFFIX, declarationOf, isIsolation } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
 import { writeQuantity } from '@netreel/views';
 
@@ -72,7 +72,7 @@ export class FaultSpans {
 
   remove(at: number, id: string): void {
     const known = this.latest.get(nameOf(id));
-    if (known === undefined || known.until !== null || at < known.from) return;
+    if (known === undefined || known.until !== null || at < known.from || id.endsWith(STRUCK_SUFFIX)) return;
     known.until = at;
     this.version++;
   }
@@ -86,10 +86,15 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
   const isPartition = rules.length > 1 && effect.kind === 'loss' && sides.length > 1;
   const isRing = id.endsWith('/ring-1');
   const share = chancePpm > 0 && chancePpm < MILLION ? ` ${percent(chancePpm)}` : '';
-  const target = to.length === 0 || isPartition ? '' : ` to ${to.join(', ')}`;
+  const isRoundTrip = rules.some((rule) => rule.effect.kind === 'replay' && rule.effect.isReturn);
+  const target = to.length === 0 || isPartition || isRoundTrip ? '' : ` to ${to.join(', ')}`;
   const container = ('container' in effect ? effect.container : inside?.container) || undefined;
   return {
-    kind: isRing ? 'ring' : isPartition ? 'partition' : `${inside?.peers ? 'isolate' : effectName(effect)}${share}`,
+    kind: isRing
+      ? 'ring'
+      : isPartition
+        ? 'partition'
+        : `${isIsolation(rules[0]!) ? 'isolate' : effectName(effect)}${share}`,
     container,
     where: container ?? inside?.network ?? `${sides.join(isRing ? ', ' : ' | ')}${target}`.trim(),
     hosts: [...new Set(rules.flatMap(({ from }) => from))],

@@ -1,9 +1,10 @@
-// The output of `iperf3 --json` or `--json-stream` as the trace of a link's rate.
+// The output of `iperf3 --json` or `--json-stream` as the history of a path's rate.
 
+import type { NetworkHistory } from '@netreel/host';
 import { SECOND } from '@netreel/sim';
 import { z } from 'zod';
-import { type Trace, timingOf } from './series.js';
-import { ROWS_MAX, TableError } from './table.js';
+import { ROWS_MAX, TableError } from '../../links/table.js';
+import { onePath, timingOf } from './timing.js';
 
 /** iperf3 counts payload, and a link counts Ethernet frames. */
 const TCP_FRAME_RATIO = 1514 / 1448;
@@ -49,7 +50,7 @@ type Report = z.output<typeof reportShape>;
 type Start = z.output<typeof startShape>;
 
 /** Throws a TableError. */
-export function readIperfTrace(text: string): Trace {
+export function readIperf(text: string): NetworkHistory {
   const report = onlyTestIn(text);
   const { protocol, blksize = 1448, bidir } = report.start?.test_start ?? {};
   if (bidir || report.intervals.some(hasBothDirections)) {
@@ -70,10 +71,8 @@ export function readIperfTrace(text: string): Trace {
   for (const { seconds } of sums) bounds.push(bounds.at(-1)! + seconds * SECOND);
   const { timesNs } = timingOf(bounds);
   const caveats = [...senderCaveats(sums), ...offerCaveats(sums, report.start ?? {})];
-  return {
-    bandwidth: { timesNs: timesNs.slice(0, -1), periodNs: timesNs.at(-1)!, values },
-    ...(caveats.length > 0 && { caveats }),
-  };
+  const bitsPerSecond = { timesNs: timesNs.slice(0, -1), periodNs: timesNs.at(-1)!, values };
+  return { ...onePath('iperf3', bitsPerSecond.periodNs, { isRoundTrip: false, bitsPerSecond }), caveats };
 }
 
 /** Version 3.12 writes no `bidir`, so the intervals have to show it. */

@@ -1,9 +1,10 @@
 // The output of `ping -D` as a trace. Each probe holds from when it was sent until the next one: with half of its
 // round trip, or as an outage if it got no answer.
 
+import type { NetworkHistory } from '@netreel/host';
 import { MICROSECOND, MILLISECOND, SECOND } from '@netreel/sim';
-import { type Trace, timingOf } from './series.js';
-import { ROWS_MAX, TableError } from './table.js';
+import { ROWS_MAX, TableError } from '../../links/table.js';
+import { onePath, timingOf } from './timing.js';
 
 interface Reply {
   readonly probe: number;
@@ -25,7 +26,7 @@ const ALWAYS_PPM = 1_000_000;
 export const isPingOutput = (text: string): boolean => REPLY.test(text) || /^PING \S+ ?\(.*bytes/m.test(text);
 
 /** Throws a TableError. */
-export function readPingTrace(text: string): Trace {
+export function readPing(text: string): NetworkHistory {
   const lines = text.split(/\r\n?|\n/);
   const { replies, least, most } = readProbes(lines);
   if (replies.length < 2) throw new TableError('a trace needs at least two answers to ping');
@@ -41,14 +42,15 @@ export function readPingTrace(text: string): Trace {
     const sentNs = before.sentNs + (probe - before.probe) * intervalNs;
     const latest = probe >= after.probe ? after : before;
     times.push(Math.max(sentNs, (times.at(-1) ?? -Infinity) + MICROSECOND));
-    delays.push(Math.round(latest.roundTripNs / 2));
+    delays.push(Math.round(latest.roundTripNs));
     losses.push(latest.probe === probe ? 0 : ALWAYS_PPM);
   }
   const timing = timingOf(times);
-  return {
-    latency: { ...timing, values: delays },
-    ...(losses.includes(ALWAYS_PPM) && { loss: { ...timing, values: losses } }),
-  };
+  return onePath('ping', timing.periodNs, {
+    isRoundTrip: true,
+    delayNs: { ...timing, values: delays },
+    ...(losses.includes(ALWAYS_PPM) && { lossPpm: { ...timing, values: losses } }),
+  });
 }
 
 /** The replies in the order of their probes, and the range of probes that any line names. */

@@ -1,4 +1,5 @@
-import { readTrace } from './trace.js';
+import { traceOf } from '../../links/trace.js';
+import { readHistoryText } from '../read.js';
 
 const sum = { seconds: 1, bits_per_second: 1448, sender: false };
 const start = { test_start: { protocol: 'TCP' } };
@@ -15,7 +16,7 @@ describe.each([
   ['--json', (reports) => reports.map((report) => JSON.stringify(report, null, '\t'))],
   ['--json-stream', (reports) => reports.flatMap(eventsOf).map((event) => JSON.stringify(event))],
 ])('the output of iperf3 %s', (_, write) => {
-  const read = (...reports) => readTrace(`${write(reports).join('\n')}\n`);
+  const read = (...reports) => traceOf(readHistoryText(`${write(reports).join('\n')}\n`));
 
   it('is that of its one test, whatever errors the server has reported around it', () => {
     const expected = { bandwidth: { timesNs: [0, 1e9], periodNs: 2e9, values: [1514, 1514] } };

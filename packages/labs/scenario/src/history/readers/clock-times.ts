@@ -1,9 +1,9 @@
 // A column of dates or of times since 1970, as dashboards and spreadsheets export it.
 
 import { MICROSECOND, MILLISECOND, SECOND } from '@netreel/sim';
-import { readDate } from '../date.js';
-import { readDuration } from '../spelling.js';
-import { TableError } from './table.js';
+import { readDate } from '../../date.js';
+import { readDuration } from '../../spelling.js';
+import { TableError } from '../../links/table.js';
 
 export interface TimeCell {
   readonly text: string;
@@ -17,28 +17,36 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 const DATE_AND_TIME = /^(.*?)[T ,@]*(?:(\d\d?)(:\d\d(?::\d\d(?:[.,]\d+)?)?) ?([ap]m)? ?(Z|UTC|GMT|[+-][\d:]+)?)?$/i;
 const DATE_LENGTH_MAX = 60;
 
-/** Nanoseconds after the first cell; undefined if the cells are durations. Throws a TableError. */
-export function readClockTimes(cells: readonly TimeCell[], unit: string): number[] | undefined {
+export interface ClockTimes {
+  /** The first cell in milliseconds since 1970; undefined for a time of day alone. */
+  readonly firstMs: number | undefined;
+  /** After the first cell. */
+  readonly timesNs: readonly number[];
+}
+
+/** Undefined if the cells are durations. Throws a TableError. */
+export function readClockTimes(cells: readonly TimeCell[], unit: string): ClockTimes | undefined {
   const first = cells[0]!.text;
   if (NUMBER.test(first)) return readEpochTimes(cells, unit);
   const readings = [true, false].map((isDayFirst) => cells.map(({ text }) => millisecondsOf(text, isDayFirst)));
   if (!first.includes(':') && readings.every(([ms]) => ms === undefined)) return undefined;
-  const [one, other] = readings
-    .filter((times) => !times.includes(undefined))
-    .map((times) => times.map((ms) => (ms! - times[0]!) * MILLISECOND));
+  const complete = readings.filter((times) => !times.includes(undefined));
+  const [one, other] = complete.map((times) => times.map((ms) => (ms! - times[0]!) * MILLISECOND));
   if (one === undefined) {
     const { text, line } = cells[Math.max(...readings.map((times) => times.indexOf(undefined)))]!;
     throw new TableError(`expected a date such as 2026-03-01 14:03:00, not ${JSON.stringify(text)}`, line);
   }
   const unclear = other && cells.find((_, row) => one[row] !== other[row]);
-  if (unclear === undefined) return one;
+  const firsts = new Set(complete.map(([ms]) => ms!));
+  const isDated = firsts.size === 1 && [...firsts][0]! * MILLISECOND >= EPOCH_NS_MIN;
+  if (unclear === undefined) return { firstMs: isDated ? [...firsts][0] : undefined, timesNs: one };
   throw new TableError(
     `"${unclear.text}" may begin with the day or the month; write dates as 2026-03-01`,
     unclear.line,
   );
 }
 
-function readEpochTimes(cells: readonly TimeCell[], unit: string): number[] | undefined {
+function readEpochTimes(cells: readonly TimeCell[], unit: string): ClockTimes | undefined {
   const numbers = cells.map(({ text }) => (NUMBER.test(text) ? Number(text.replace(',', '.')) : NaN));
   const isEpoch = (ns: number): boolean => ns >= EPOCH_NS_MIN && ns < EPOCH_NS_MAX;
   const stated = readDuration(`1${unit}`);
@@ -48,7 +56,8 @@ function readEpochTimes(cells: readonly TimeCell[], unit: string): number[] | un
   const odd = cells.find((_, row) => !isEpoch(numbers[row]! * unitNs));
   if (odd) throw new TableError(`expected a time such as ${cells[0]!.text}, not ${JSON.stringify(odd.text)}`, odd.line);
   // A double of this size has no finer digits.
-  return numbers.map((number) => Math.round(((number - numbers[0]!) * unitNs) / MICROSECOND) * MICROSECOND);
+  const timesNs = numbers.map((number) => Math.round(((number - numbers[0]!) * unitNs) / MICROSECOND) * MICROSECOND);
+  return { firstMs: (numbers[0]! * unitNs) / MILLISECOND, timesNs };
 }
 
 /** Since 1970; without a zone, as if in UTC. */

@@ -1,0 +1,103 @@
+// What the replay of a recorded path makes of a message: loss, then the queue, then the delay.
+
+import {
+  type LabSpec,
+  MILLISECOND,
+  type RandomStream,
+  SECOND,
+  type SimTime,
+  reportCaveat,
+  writeDuration,
+} from '@netreel/sim';
+import { type PathSeries, type TimeSpan, oneWayOf, outagesOf } from '../history/history.js';
+import { type PackedSeries, unpackSeries } from '../history/packed.js';
+import { meanOf, serialiserOf, valueAt } from '../links/rate.js';
+import type { PathReplay } from './effects/replays.js';
+import { ALWAYS_PPM } from './effects/spelling.js';
+import { type Fate, type Strike, bottleneck } from './fate.js';
+
+/** Frames that lie closer together belong to work that went on in between. */
+const WORK_GAP_NS = 10 * SECOND;
+/** A lab that is slower than its history by less is not worth a warning. */
+const NOTICEABLE_NS = MILLISECOND;
+
+export interface ReplayPlace {
+  readonly lab: LabSpec;
+  /** The lab's own delay between two nodes, which the history replaces; 0 at other places. */
+  readonly latencyNs: number;
+  readonly draws: RandomStream;
+  /** By the lab's clock, since a host's wrong one does not change its network. */
+  now(): SimTime;
+  /** Set in a copy of the lab that is probed: the values stay those of this moment, and nothing waits in a queue. */
+  frozenAt(): SimTime | undefined;
+  lose(fate: Fate): void;
+  /** An outage has fallen into the time of the path's traffic. */
+  noteOutage(): void;
+}
+
+type OneWay = PathSeries & { readonly outages: readonly TimeSpan[] };
+
+const unpacked = new WeakMap<PackedSeries, OneWay>();
+
+const seriesOf = ({ series }: PathReplay, lab: LabSpec): PackedSeries =>
+  typeof series === 'string' ? (lab.histories![series] as PackedSeries) : series;
+
+function oneWayIn(packed: PackedSeries): OneWay {
+  if (!unpacked.has(packed)) {
+    const series = oneWayOf(unpackSeries(packed));
+    unpacked.set(packed, { ...series, outages: outagesOf(series) });
+  }
+  return unpacked.get(packed)!;
+}
+
+export function isInOutage(effect: PathReplay, lab: LabSpec, at: SimTime): boolean {
+  const playedNs = at - effect.beganAt!;
+  return oneWayIn(seriesOf(effect, lab)).outages.some(
+    ({ fromNs, untilNs }) => fromNs <= playedNs && playedNs < untilNs,
+  );
+}
+
+export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
+  const { beganAt = 0, lengthNs } = effect;
+  const { delayNs, lossPpm, bitsPerSecond: rate, outages } = oneWayIn(seriesOf(effect, place.lab));
+  const serialise = rate && serialiserOf(rate);
+  const queue =
+    serialise
+    && bottleneck((bytes, at) => beganAt + serialise(bytes, at - beganAt), effect.queue, [], place.draws, place.lose);
+  const watch = outageWatch(outages, place);
+  let latestAt = 0;
+  reportCaveats(effect, delayNs && meanOf(delayNs), place.latencyNs);
+  return (traffic, fate) => {
+    const [now, frozenAt] = [place.now(), place.frozenAt()];
+    const playedNs = Math.min((frozenAt ?? now) - beganAt, lengthNs - 1);
+    if (frozenAt === undefined) watch(traffic, playedNs);
+    const ppm = effect.isInOutage ? ALWAYS_PPM : valueAt(lossPpm, playedNs);
+    if (ppm > 0 && place.draws.chance(ppm, ALWAYS_PPM)) return place.lose(fate);
+    if (frozenAt === undefined) queue?.(traffic, fate, now);
+    if (fate.lostTo !== '') return;
+    // No message overtakes another when the delay falls.
+    latestAt = Math.max(latestAt, now + fate.delayNs + Math.max(0, valueAt(delayNs, playedNs) - place.latencyNs));
+    fate.delayNs = latestAt - now;
+  };
+}
+
+function outageWatch(outages: readonly TimeSpan[], place: ReplayPlace) {
+  let [next, previousNs] = [0, -Infinity];
+  return (traffic: Parameters<Strike>[0], playedNs: number): void => {
+    if (next >= outages.length || !traffic.isData) return;
+    const sinceNs = playedNs - previousNs <= WORK_GAP_NS ? previousNs : playedNs;
+    previousNs = playedNs;
+    while (next < outages.length && outages[next]!.untilNs <= sinceNs) next++;
+    if (next >= outages.length || outages[next]!.fromNs > playedNs) return;
+    next = outages.length;
+    place.noteOutage();
+  };
+}
+
+function reportCaveats({ file, caveats }: PathReplay, meanDelayNs: number | undefined, latencyNs: number): void {
+  const isSlower = meanDelayNs !== undefined && meanDelayNs > 0 && latencyNs - meanDelayNs >= NOTICEABLE_NS;
+  const slower = `has shorter delays than the lab's ${writeDuration(latencyNs)}, which a replay cannot lower`;
+  for (const text of isSlower ? [...caveats, slower] : caveats) {
+    reportCaveat({ kind: 'no-effect', subject: file, detail: `${file || 'the history'} ${text}` });
+  }
+}

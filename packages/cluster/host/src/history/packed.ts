@@ -1,0 +1,65 @@
+// The series of a path in the compact form that runs store. docs/reference/history-format.md describes it.
+
+import type { StepSeries } from '@netreel/sim';
+import type { PathSeries } from './history.js';
+
+interface PackedSteps {
+  readonly timesNs: string;
+  readonly values: string;
+  readonly periodNs: number;
+}
+
+export interface PackedSeries {
+  readonly isRoundTrip: boolean;
+  readonly delayNs?: PackedSteps;
+  readonly lossPpm?: PackedSteps;
+  readonly bitsPerSecond?: PackedSteps | { readonly slotsMs: string };
+}
+
+const RADIX = 36;
+
+export function packSeries({ isRoundTrip, delayNs, lossPpm, bitsPerSecond: rate }: PathSeries): PackedSeries {
+  return {
+    isRoundTrip,
+    ...(delayNs && { delayNs: packSteps(delayNs) }),
+    ...(lossPpm && { lossPpm: packSteps(lossPpm) }),
+    ...(rate && { bitsPerSecond: 'values' in rate ? packSteps(rate) : { slotsMs: pack(rate.slotsMs) } }),
+  };
+}
+
+export function unpackSeries({ isRoundTrip, delayNs, lossPpm, bitsPerSecond: rate }: PackedSeries): PathSeries {
+  return {
+    isRoundTrip,
+    ...(delayNs && { delayNs: unpackSteps(delayNs) }),
+    ...(lossPpm && { lossPpm: unpackSteps(lossPpm) }),
+    ...(rate && { bitsPerSecond: 'values' in rate ? unpackSteps(rate) : { slotsMs: unpack(rate.slotsMs) } }),
+  };
+}
+
+const packSteps = ({ timesNs, values, periodNs }: StepSeries): PackedSteps => ({
+  timesNs: pack(timesNs),
+  values: pack(values),
+  periodNs,
+});
+
+const unpackSteps = ({ timesNs, values, periodNs }: PackedSteps): StepSeries => ({
+  timesNs: unpack(timesNs),
+  values: unpack(values),
+  periodNs,
+});
+
+const commonDivisor = (one: number, other: number): number => (other === 0 ? one : commonDivisor(other, one % other));
+
+/** Of whole numbers from 0 on: their greatest common divisor, then each one's difference from the one before. */
+function pack(numbers: readonly number[]): string {
+  const unit = numbers.reduce((divisor, number) => commonDivisor(number, divisor), 0) || 1;
+  const differences = numbers.map((number, place) => ((number - (numbers[place - 1] ?? 0)) / unit).toString(RADIX));
+  return `${unit.toString(RADIX)} ${differences.join(' ')}`;
+}
+
+function unpack(text: string): number[] {
+  const words = text.split(' ');
+  const unit = parseInt(words.shift()!, RADIX);
+  let number = 0;
+  return words.map((word) => (number += parseInt(word, RADIX) * unit));
+}

@@ -1,0 +1,159 @@
+// The row of the fault that plays a recorded history.
+
+import {
+  type NetworkHistory,
+  type PathReplay,
+  type PathSeries,
+  type Replayed,
+  outagesOf,
+  packSeries,
+} from '@netreel/host';
+import { z } from 'zod';
+import { writeLength } from '../history/describe.js';
+import { LEFT_OUT, type NameOptions, type PlacedHistory, type PlacedPath, placed } from '../history/names.js';
+import { isInline } from '../history/read.js';
+import { windowOf } from '../history/window.js';
+import { TableError } from '../links/table.js';
+import { word } from '../values.js';
+import { expanded, kindOfEnd } from './ends.js';
+import { QUEUE_LENGTH, QUEUE_PARAMETER, faultDuration } from './keys.js';
+import { type FaultError, type KnownNodes, type PartialRule, row } from './row.js';
+
+/** A rule holds so many values of a path itself. */
+const RULE_VALUES_MAX = 30_000;
+const PARTS_MAX = 1_000;
+
+interface ReplayOptions extends NameOptions {
+  readonly offset?: number;
+  readonly queue?: number;
+  readonly for?: number | undefined;
+  readonly container?: readonly string[] | undefined;
+}
+
+export const REPLAY_FAULT = row({
+  scope: 'traffic',
+  family: 'network',
+  description: "Play a recorded history's delays, losses, rates and downtimes, until it ends",
+  value: word,
+  example: 'ping.txt',
+  ownParameters: {
+    offset: faultDuration.describe('With replay: leave out so much of the beginning'),
+    map: z
+      .record(z.string(), word)
+      .describe(
+        `With replay: the lab's hosts, sites or containers by the history's names; ${LEFT_OUT} leaves one out, `
+          + 'and the key others stands for all further names',
+      ),
+    queue: QUEUE_PARAMETER,
+  },
+  problem: (file, options, known) => {
+    try {
+      return problemOf(file, options, known);
+    } catch (error) {
+      if (!(error instanceof TableError)) throw error;
+      return error.within(isInline(file) ? 'the table' : file);
+    }
+  },
+  lengthNs: (file, { offset = 0 }, known) => known.historyOf!(file).lengthNs - offset,
+  rules: replayRules,
+});
+
+const playedPart = (file: string, { offset = 0, for: forNs = Infinity }: ReplayOptions, known: KnownNodes) =>
+  windowOf(known.historyOf!(file), offset, offset + forNs);
+
+const valuesIn = ({ delayNs, lossPpm, bitsPerSecond: rate }: PathSeries): number =>
+  [delayNs?.values, lossPpm?.values, rate && ('values' in rate ? rate.values : rate.slotsMs)].reduce(
+    (sum, values) => sum + (values?.length ?? 0),
+    0,
+  );
+
+function problemOf(file: string, options: ReplayOptions, known: KnownNodes): FaultError | string | undefined {
+  if (known.historyOf === undefined) return 'no history can be read here';
+  const history = known.historyOf(file);
+  if ((options.offset ?? 0) >= history.lengthNs)
+    return { path: ['offset'], problem: `the history ends after ${writeLength(history.lengthNs)}` };
+  const found = placed(history, options, known);
+  if ('problem' in found) return found;
+  if (found.paths.length + found.subjects.length > PARTS_MAX)
+    return `a replay has at most ${PARTS_MAX} paths, hosts and containers; leave some out with map`;
+  if (options.queue !== undefined && !history.paths.some(({ bitsPerSecond }) => bitsPerSecond))
+    return { path: ['queue'], problem: 'queue has no effect, as the history has no rate' };
+  const part = playedPart(file, options, known);
+  if (part.paths.length + part.downtimes.length === 0) return 'nothing happens in this part of the history';
+  if (known.storeSeries !== undefined) return undefined;
+  const most = Math.max(0, ...part.paths.map(valuesIn));
+  if (most <= RULE_VALUES_MAX) return undefined;
+  const fitting = writeLength((0.9 * part.lengthNs * RULE_VALUES_MAX) / most);
+  return `a running lab takes ${RULE_VALUES_MAX} values of a path at once; play a part, as with for: ${fitting}`;
+}
+
+function replayRules(file: string, options: ReplayOptions, known: KnownNodes): PartialRule[] {
+  const history = known.historyOf!(file);
+  const part = playedPart(file, options, known);
+  // The whole history decides what its names stand for, since a part may lack some.
+  const { paths, subjects } = placed(history, options, known) as PlacedHistory;
+  const { offset = 0 } = options;
+  const replayed: Replayed = {
+    file: isInline(file) ? '' : file,
+    offsetNs: offset,
+    lengthNs: part.lengthNs,
+    ...(part.beganAtMs !== undefined && { recordedAtMs: Math.round(part.beganAtMs) }),
+  };
+  const ofPaths = paths.flatMap((each, place) => {
+    const effect = pathEffect(part.paths[history.paths.indexOf(each.path)]!, part, replayed, options, known);
+    const id = `replay-${place + 1}`;
+    const returns = each.path.isRoundTrip && options.container === undefined ? returnsOf(each, known) : [];
+    return [
+      { id, from: each.from, to: each.to, effect },
+      ...returns.map((ends, turn) => ({
+        id: `${id}-back${turn || ''}`,
+        ...ends,
+        effect: { ...effect, isReturn: true as const },
+      })),
+    ];
+  });
+  const ofSubjects = subjects.flatMap(({ hosts, downtimes: all }, place): PartialRule[] => {
+    const { downtimes } = windowOf({ ...history, paths: [], downtimes: all }, offset, offset + part.lengthNs);
+    if (downtimes.length === 0) return [];
+    const effect = { kind: 'replay-downtimes' as const, ...replayed, firstOutageNs: downtimes[0]!.fromNs, downtimes };
+    return [{ id: `downtimes-${place + 1}`, from: hosts, to: [], effect }];
+  });
+  return [...ofPaths, ...ofSubjects];
+}
+
+function pathEffect(
+  path: PathSeries,
+  { caveats }: NetworkHistory,
+  replayed: Replayed,
+  { queue = QUEUE_LENGTH }: ReplayOptions,
+  known: KnownNodes,
+): PathReplay {
+  const [series, [outage]] = [packSeries(path), outagesOf(path)];
+  const mostNs = path.delayNs?.values.reduce((most, ns) => Math.max(most, ns)) ?? 0;
+  return {
+    kind: 'replay',
+    ...replayed,
+    ...(outage && { firstOutageNs: outage.fromNs }),
+    series: valuesIn(path) > RULE_VALUES_MAX ? known.storeSeries!(series) : series,
+    mostDelayNs: Math.round(path.isRoundTrip ? mostNs / 2 : mostNs),
+    queue,
+    caveats,
+  };
+}
+
+/** The ways back of a round trip, without the pairs that its way there has already. */
+function returnsOf(ends: PlacedPath, known: KnownNodes): Pick<PlacedPath, 'from' | 'to'>[] {
+  const names = [...ends.from, ...ends.to];
+  if (names.length === 0) return [];
+  if (kindOfEnd(names[0]!, known) === 'container' && Math.min(ends.from.length, ends.to.length) === 0)
+    return [{ from: ends.to, to: ends.from }];
+  const everybody = [...known.nodes, ...Object.keys(known.underlay?.switches ?? {})];
+  const [from, to] = [ends.from, ends.to].map((end) => (end.length === 0 ? everybody : expanded(end, known))) as [
+    string[],
+    string[],
+  ];
+  return [
+    { from: to.filter((name) => !from.includes(name)), to: from },
+    { from: to.filter((name) => from.includes(name)), to: from.filter((name) => !to.includes(name)) },
+  ].filter((way) => way.from.length > 0 && way.to.length > 0);
+}

@@ -1,0 +1,32 @@
+// A history as a run carries it in place of its file. docs/reference/history-format.md describes the form.
+
+import { type NetworkHistory, type PackedSeries, packSeries, unpackSeries } from '@netreel/host';
+import { TableError } from '../links/table.js';
+
+const FORMAT = 1;
+const START = '{"netreel-history":';
+
+interface Carried extends Omit<NetworkHistory, 'paths'> {
+  readonly 'netreel-history': number;
+  readonly 'paths': readonly (PackedSeries & { readonly from: string; readonly to: string })[];
+}
+
+export const isCarried = (text: string): boolean => text.startsWith(START);
+
+export function carriedText(history: NetworkHistory): string {
+  const paths = history.paths.map(({ from, to, ...series }) => ({ from, to, ...packSeries(series) }));
+  return JSON.stringify({ 'netreel-history': FORMAT, ...history, paths } satisfies Carried);
+}
+
+/** Throws a TableError. */
+export function readCarried(text: string): NetworkHistory {
+  let history: Carried;
+  try {
+    history = JSON.parse(text) as Carried;
+  } catch (error) {
+    throw new TableError(`this stored history is damaged: ${(error as Error).message}`);
+  }
+  const { 'netreel-history': format, paths, ...rest } = history;
+  if (format > FORMAT) throw new TableError('a later release of Netreel has stored this history');
+  return { ...rest, paths: paths.map(({ from, to, ...series }) => ({ from, to, ...unpackSeries(series) })) };
+}
