@@ -1,7 +1,7 @@
 // Why a record happened. A member is suspected because messages did not arrive, and those leave no record to follow:
 // its cause is the fault that stopped them.
 
-import { type FaultRule, describeFault, hasTrait, isFrom } from '@netreel/host';
+import { type FaultRule, describeFaults, hasTrait, isFrom } from '@netreel/host';
 import { type EventLine, type OpenedRun, type RunIndex, causeChain } from '@netreel/lab';
 import { gossipEvents } from '@netreel/networkdb/records';
 import { SECOND, isRecord } from '@netreel/sim';
@@ -51,7 +51,7 @@ function faultsBehind({ lab }: OpenedRun, index: RunIndex, { node, record: { at,
       const found = [...rules.values()].filter((rule) => silences(rule, lab.nodes[member]!.name));
       return found.length === 0
         ? []
-        : [{ at: from, ...record, kind: 'fault', text: `fault ${name}: ${found.map(describeFault).join('; ')}` }];
+        : [{ at: from, ...record, kind: 'fault', text: `fault ${name}: ${describeFaults(found)}` }];
     });
   const ofSuspect = striking(body.node);
   return ofSuspect.length > 0 ? ofSuspect : striking(node);

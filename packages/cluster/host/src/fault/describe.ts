@@ -23,6 +23,10 @@ function trafficText(traffic: TrafficMatch): string {
 export const isIsolation = (rule: FaultRule): rule is FaultRule & { readonly inside: Required<InsideMatch> } =>
   rule.inside?.peers !== undefined && rule.effect.kind === 'loss';
 
+/** The rules of one fault. The way back of a replayed round trip goes without saying. */
+export const describeFaults = (rules: readonly FaultRule[]): string =>
+  rules.filter(({ effect }) => effect.kind !== 'replay' || !effect.isReturn).map(describeFault).join('; ');
+
 /** One line without the rule's name and end. */
 export function describeFault(rule: FaultRule): string {
   const { from, to, effect, chancePpm, count, inside } = rule;

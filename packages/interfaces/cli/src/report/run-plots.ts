@@ -1,6 +1,6 @@
 // The measures and the workloads in the report of a run.
 
-import { describeFault } from '@netreel/host';
+import { describeFaults } from '@netreel/host';
 import { type Outcome, endOfFault } from '@netreel/lab';
 import { SECOND } from '@netreel/sim';
 import { counted } from '@netreel/text';
@@ -53,7 +53,7 @@ const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome): 
           {
             from: result.startedAt / SECOND,
             until: Math.min(endOfFault(result, results), virtualNs) / SECOND,
-            label: result.step.title || result.step.rules.map(describeFault).join('; '),
+            label: result.step.title || describeFaults(result.step.rules),
           },
         ],
   );

@@ -1,6 +1,6 @@
 // What each step showed, as it happens: its title, the command, what came out, whether it was as expected.
 
-import { describeFault } from '@netreel/host';
+import { describeFaults } from '@netreel/host';
 import type { ReportRedaction } from '@netreel/share';
 import { formatTime, writeDuration } from '@netreel/sim';
 import { CHECK_MARKS, type CheckState, type WorkloadSeries, readableLoad, requestLog, stateOf,
@@ -103,7 +103,7 @@ export function headline(result: StepResult): string {
         return `fault: no effect, as ${why}`;
       }
       return `fault${step.leader ? ` on ${step.leader.member}, the leader of ${step.leader.group}` : ''}: ${
-        step.rules.map(describeFault).join('; ')}${
+        describeFaults(step.rules)}${
         step.forNs === undefined ? '' : `, for ${writeDuration(step.forNs)}`}`;
     case 'lift': return `lift: ${step.ids.join(', ')}`;
     case 'seed': return `seed: ${step.seed}`;

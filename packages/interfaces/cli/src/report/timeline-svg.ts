@@ -1,6 +1,6 @@
 // The picture of a run: a lane for each host with what was typed there, faults as bands across the lanes that they hit.
 
-import { describeFault } from '@netreel/host';
+import { describeFaults } from '@netreel/host';
 import { endOfFault } from '@netreel/lab';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import type { FaultStep, StepResult } from '@netreel/world';
@@ -57,7 +57,7 @@ function command(result: StepResult, state: string, lanes: readonly string[], x:
 
 function band(result: StepResult, { from, until }: Span, lane: number, x: (at: SimTime) => number): string {
   const { rules } = result.step as FaultStep;
-  const text = rules.map(describeFault).join('; ');
+  const text = describeFaults(rules);
   const width = Math.max(LEAST_WIDTH, x(until) - x(from));
   const inside = width > 260;
   const shown = text.length > 90 ? `${text.slice(0, 90)}…` : text;

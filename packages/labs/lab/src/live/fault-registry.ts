@@ -1,6 +1,6 @@
 // The faults that were ordered of a live lab: what `netreel fault ls` shows, and what can be lifted.
 
-import { type FaultRule, describeFault } from '@netreel/host';
+import { type FaultRule, describeFault, describeFaults } from '@netreel/host';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { LabPast } from '../fork/lab-past.js';
@@ -89,7 +89,7 @@ export class FaultRegistry {
   active(): ActiveFault[] {
     this.forgetEnded(this.lab.clock());
     return [...this.entries].map(([name, { rules, from, until }]) => ({ name, sinceNs: from,
-      untilNs: until === NEVER ? null : until, what: rules.map(describeFault).join('; ') }));
+      untilNs: until === NEVER ? null : until, what: describeFaults(rules) }));
   }
 
   /** A line for each fault. */
