@@ -965,6 +965,9 @@ importers:
       '@netreel/reach':
         specifier: workspace:*
         version: link:../../cluster/reach
+      '@netreel/recorder':
+        specifier: workspace:*
+        version: link:../../labs/recorder
       '@netreel/run-store':
         specifier: workspace:*
         version: link:../../labs/run-store
@@ -1514,6 +1517,48 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
+
+  packages/labs/recorder:
+    dependencies:
+      '@netreel/clone':
+        specifier: workspace:*
+        version: link:../clone
+      '@netreel/docker-socket':
+        specifier: workspace:*
+        version: link:../../io/docker-socket
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../io/errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/reach':
+        specifier: workspace:*
+        version: link:../../cluster/reach
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../../cluster/views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../../base/wire
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../../cluster/world
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/labs/run-store:
     dependencies:

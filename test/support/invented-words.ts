@@ -2,8 +2,8 @@
 
 import type { Story } from '@netreel/sim';
 import type { Host } from '../../packages/labs/clone/src/cluster.js';
-import { FrameReader } from '../../packages/labs/clone/src/record/frame-reader.js';
-import { segmentsIn } from '../../packages/labs/clone/src/record/segments.js';
+import { FrameReader } from '../../packages/labs/recorder/src/record/frame-reader.js';
+import { segmentsIn } from '../../packages/labs/recorder/src/record/segments.js';
 
 /** A name has a digit, a dash or an underscore, unlike the words of a sentence. */
 const NAME = /(?<![\w.-])(?!IPv[46])[a-z][\w.-]*[\d_-][\w.-]*/gi;

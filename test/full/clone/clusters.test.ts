@@ -2,23 +2,17 @@
 
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  type CloneOptions,
-  type Generated,
-  agreementMetrics,
-  checkAgreement,
-  cloneCluster,
-  replayRecording,
-} from '@netreel/clone';
+import { type CloneOptions, type Generated, agreementMetrics, checkAgreement, cloneCluster } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { replayRecording } from '@netreel/recorder';
 import { DEFAULT_EPOCH_SECONDS, NEVER, SECOND } from '@netreel/sim';
 import { compare } from '../../../packages/labs/clone/src/compare.js';
 import { commandLine } from '../../../packages/labs/clone/src/plan/commands.js';
 import { redact } from '../../../packages/labs/clone/src/privacy/redact.js';
 import type { EngineApi } from '../../../packages/labs/clone/src/read/api.js';
 import { ClusterReader, readCluster } from '../../../packages/labs/clone/src/read/cluster-reader.js';
-import { SegmentWriter, segmentsIn } from '../../../packages/labs/clone/src/record/segments.js';
-import { readStretch } from '../../../packages/labs/clone/src/record/stretch.js';
+import { SegmentWriter, segmentsIn } from '../../../packages/labs/recorder/src/record/segments.js';
+import { readStretch } from '../../../packages/labs/recorder/src/record/stretch.js';
 import { type Trial, tryScenario } from '../../../packages/labs/clone/src/trial.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { oddNames } from '../../support/odd-names.js';

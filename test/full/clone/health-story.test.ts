@@ -1,8 +1,8 @@
 // What a health check shows in the story of a made-up recording, and what it does not.
 
 import { join } from 'node:path';
-import { replayRecording } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { replayRecording } from '@netreel/recorder';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { BEGAN_MS, writeRecording } from '../../support/recorded-states.cjs';
 

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, type Server, createServer as createTcpServer } from 'node:net';
 import { findServer } from '@netreel/runtime';
-import { protocolAt } from '../../../packages/labs/clone/src/record/seen/protocols.js';
+import { protocolAt } from '../../../packages/labs/recorder/src/record/seen/protocols.js';
 
 const SELF_SIGNED = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop.test -keyout - -out -';
 const redis = findServer('redis');

@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RegressionTest } from '@netreel/clone';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import type { RegressionTest } from '@netreel/recorder';
 import { itInRelease } from '../../support/extent.js';
 import { link, route, writeRecording } from '../../support/recorded-states.cjs';
 

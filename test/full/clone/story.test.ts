@@ -1,13 +1,13 @@
 // The stories of a made-up recording with an incident of each kind, and of a real one.
 
 import { join } from 'node:path';
-import { replayRecording } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { replayRecording } from '@netreel/recorder';
 import { rulesetText } from '../../../packages/labs/clone/src/host/read-firewall.js';
 import { Adjustments } from '../../../packages/labs/clone/src/plan/adjustments.js';
-import { planReplay } from '../../../packages/labs/clone/src/record/replay-plan.js';
-import { readStretch } from '../../../packages/labs/clone/src/record/stretch.js';
-import { differencesOf } from '../../../packages/labs/clone/src/story/differences.js';
+import { planReplay } from '../../../packages/labs/recorder/src/record/replay-plan.js';
+import { readStretch } from '../../../packages/labs/recorder/src/record/stretch.js';
+import { differencesOf } from '../../../packages/labs/recorder/src/story/differences.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { inventedWords } from '../../support/invented-words.js';

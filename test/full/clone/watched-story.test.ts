@@ -1,8 +1,8 @@
 // The story of a made-up recording with a watched URL and the errors of logs.
 
 import { join } from 'node:path';
-import { replayRecording } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { replayRecording } from '@netreel/recorder';
 import type { Story } from '@netreel/sim';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { BEGAN_MS, writeRecording } from '../../support/recorded-states.cjs';

@@ -2,8 +2,9 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { flawsOf, replayRecording } from '@netreel/clone';
+import { flawsOf } from '@netreel/clone';
 import { pathsOf } from '@netreel/lab';
+import { replayRecording } from '@netreel/recorder';
 import { readScenario, readScenarioFile, storedEngine } from '@netreel/scenario';
 import { runTrial } from '@netreel/trials';
 import { storyLines } from '../../../packages/interfaces/cli/src/report/story/text.js';

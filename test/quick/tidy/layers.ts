@@ -88,7 +88,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
   'yaml': { rooms: ['project', 'init',
-    'console', 'scenario', 'trials', 'clone', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
+    'console', 'scenario', 'trials', 'clone', 'recorder', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
   'smol-toml': { room: 'servers', file: 'packages/linux/servers/src/traefik/settings.ts' },
   'zod': { rooms: ['scenario', 'clone', 'project', 'init', 'cli', 'run-store', 'queue'] },
 };

@@ -21,7 +21,7 @@ const AREAS = {
   'full/api': ['packages/docker/docker-api'],
   'full/captures': ['packages/base/wire', 'packages/cluster/views'],
   'full/clients': ['packages/io/docker-socket', 'packages/docker/docker-api'],
-  'full/clone': ['packages/labs/clone'],
+  'full/clone': ['packages/labs/clone', 'packages/labs/recorder'],
   'full/cluster': ['packages/labs/lab/src/live', 'services', 'deploy', 'docker-compose.yml'],
   'full/compatibility': [
     'packages/base/checkers',
@@ -30,6 +30,7 @@ const AREAS = {
     'packages/interfaces/cli',
     'packages/labs/scenario',
     'packages/labs/clone',
+    'packages/labs/recorder',
     'packages/docker/swarm',
     'test/recordings',
   ],

@@ -1,6 +1,7 @@
 // What a clone or a replay tells its user: what is equal, what is a stand-in, what was hidden, what is not cloned.
 
 import { type Story, engineNamed } from '@netreel/sim';
+import { clockTime } from './clock-time.js';
 import { type Cluster, type Item, KINDS, type Runnable, simulatedEngine, splitPair, subjectOf } from './cluster.js';
 import type { Comparison, Difference } from './compare.js';
 import type { Adjustments } from './plan/adjustments.js';
@@ -9,7 +10,6 @@ import { printable } from './printable.js';
 import { HIDDEN, PAIR_FLAGS } from './privacy/vocabulary.js';
 import type { TableFact } from './read-back.js';
 import { those } from './read/options.js';
-import { clockTime } from './record/stretch.js';
 
 const VALUE_LENGTH_MAX = 200;
 

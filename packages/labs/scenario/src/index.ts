@@ -98,5 +98,6 @@ export { evidenceKeys } from './evidence-shape.js';
 export { changeKeys } from './changes-shape.js';
 export { hasCommands, writtenTurn } from './workloads/commands-shape.js';
 export { StepReader } from './read-step.js';
+export { mayNameHost } from './step-actions.js';
 export { faultStepOf } from './faults/step.js';
 export { scheduleStepOf } from './schedule-step.js';

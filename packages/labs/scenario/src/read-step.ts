@@ -15,7 +15,7 @@ import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { type ScenarioShape, checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
-import { STEP_ACTIONS, type StepAction } from './step-actions.js';
+import { ACTIONS_OR_HOSTS, STEP_ACTIONS, type StepAction } from './step-actions.js';
 import { COMMANDS_DEFAULTS, hasCommands } from './workloads/commands-shape.js';
 import { secretsOf, hasOperations, visitShape, visitStep, workloadShape, workloadStep } from './workloads/shape.js';
 import { ownTimingOf, poissonWorkloadsOf } from './workloads/pace.js';
@@ -83,9 +83,7 @@ export class StepReader {
     const head = { line: source.lineOf(path), title: options.title ?? '',
       ...(options.at === undefined ? {} : { at: options.at }) };
     const at = [...path, action];
-    // A host may have been called so before there was such a step.
-    const act = ['seed', 'upgrade', 'visit', 'await'].includes(action) && this.known.hosts.includes(action) ? undefined
-      : this.acts[action];
+    const act = ACTIONS_OR_HOSTS.includes(action) && this.known.hosts.includes(action) ? undefined : this.acts[action];
     if (act === undefined) return [this.command(at, head, options, action, step[action])];
     const strange = COMMAND_OPTIONS.find((key) => options[key] !== undefined && !OPTIONS_OF[action]?.includes(key));
     if (strange !== undefined) {

@@ -2,7 +2,7 @@
 
 import { upgradeShape } from './engine-shape.js';
 import { faultShape } from './faults/shape.js';
-import { checkList, lines, reachShape } from './shape.js';
+import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { visitShape, workloadShape } from './workloads/shape.js';
 
 export const STEP_ACTIONS = {
@@ -25,3 +25,10 @@ export const STEP_ACTIONS = {
 } as const;
 
 export type StepAction = keyof typeof STEP_ACTIONS;
+
+/** A host may have been called so before there was such a step. */
+export const ACTIONS_OR_HOSTS: readonly string[] = ['seed', 'upgrade', 'visit', 'await'] satisfies StepAction[];
+
+/** Whether this key of a step can be the host of a command. */
+export const mayNameHost = (key: string): boolean =>
+  ACTIONS_OR_HOSTS.includes(key) || !(Object.hasOwn(stepOptions.shape, key) || Object.hasOwn(STEP_ACTIONS, key));

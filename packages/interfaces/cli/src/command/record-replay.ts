@@ -1,8 +1,9 @@
 // netreel record without URLs: a stretch of a recording as a scenario and a run.
 
 import { resolve } from 'node:path';
-import { type PlanOptions, recordedUntilMs, replayRecording } from '@netreel/clone';
+import type { PlanOptions } from '@netreel/clone';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
+import { recordedUntilMs, replayRecording } from '@netreel/recorder';
 import { readClockTime, readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
 import { type OutputOptions, writeGenerated } from '../report/generated.js';

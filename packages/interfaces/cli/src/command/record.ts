@@ -1,8 +1,9 @@
 // netreel record: follows real engines. The simulation is loaded only for a replay, to keep the recorder small.
 
 import { join } from 'node:path';
-import { ClusterRecorder, type ConnectionOptions, type EngineTarget, withEngines } from '@netreel/clone';
+import { type ConnectionOptions, type EngineTarget, withEngines } from '@netreel/clone';
 import { EXIT, UserError, mustBeWritable } from '@netreel/errors';
+import { ClusterRecorder } from '@netreel/recorder';
 import type { CommandContext } from './context.js';
 import type { StretchOptions } from './record-replay.js';
 import { type ServerOptions, serversOf } from './servers.js';

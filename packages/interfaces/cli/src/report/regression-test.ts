@@ -1,6 +1,6 @@
 // What `record --test` says about its test, or about why there is none.
 
-import { type RegressionTest, SEARCH_SECONDS_MAX } from '@netreel/clone';
+import { type RegressionTest, SEARCH_SECONDS_MAX } from '@netreel/recorder';
 
 export interface TestReport extends Omit<RegressionTest, 'scenario'> {
   /** Null if none was written. */
