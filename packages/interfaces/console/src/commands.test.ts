@@ -1,9 +1,9 @@
-import { isAllowed } from './commands.js';
+import { allowedWords } from './commands.js';
 
 describe('commands of the page', () => {
   it('act on a lab and touch no file of this machine', () => {
-    expect(isAllowed(['fault', 'add', '--loss', '10%'])).toBe(true);
-    expect(isAllowed(['docker', 'host1', 'service', 'scale', 'web=3'])).toBe(true);
+    for (const line of ['fault add --loss 10%', 'docker host1 service scale web=3', 'fork last --at=3s'])
+      expect(allowedWords(line.split(' '))).toEqual(line.split(' '));
     for (const words of [
       ['docker', 'host1', 'cp', 'web:/etc/passwd', '.'],
       ['docker', 'host1', 'build', '/'],
@@ -18,7 +18,20 @@ describe('commands of the page', () => {
       ['diff', 'a', 'b', '--redis'],
       ['docker', '--name', 'rm', 'host1', 'cp'],
     ]) {
-      expect({ words, isAllowed: isAllowed(words) }).toEqual({ words, isAllowed: false });
+      expect(() => allowedWords(words)).toThrow(expect.objectContaining({ status: 400 }));
     }
+  });
+
+  it.each(['run a.yaml', 'events last', 'docker host1 service ls'])('are listed when %s is refused', (line) => {
+    expect(() => allowedWords(line.split(' '))).toThrow(
+      /; it runs only status, fault, .*, diff, docker HOST kill, .*, docker HOST service scale, /,
+    );
+  });
+
+  it.each([
+    ['likely last --svg=a.svg', /runs likely RUN, .* only the options --check, --moments, --futures, --json$/],
+    ['diff a ../b.reel', /runs diff RUN RUN, where RUN is the name of a run, .* no option$/],
+  ])('tell their form when %s is refused', (line, message) => {
+    expect(() => allowedWords(line.split(' '))).toThrow(message);
   });
 });

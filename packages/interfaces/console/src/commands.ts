@@ -5,13 +5,17 @@ import { join } from 'node:path';
 import { inheritedNodeFlags } from '@netreel/runtime';
 import type { Paths } from '@netreel/lab';
 import type { CommandResult } from './api.js';
+import { HttpError } from './route.js';
 import type { RunSource } from './runs.js';
+
+/** How many runs a command names, and the options allowed after them. */
+type RunRule = readonly [runs: number, options: readonly string[]];
 
 const DOCKER = ['kill', 'pause', 'restart', 'rm', 'service scale', 'service update', 'start', 'stop', 'unpause'];
 /** Commands that act on a live lab, with any options. */
 export const LAB_COMMANDS: readonly string[] = ['status', 'fault', 'step', 'reset', 'down'];
-/** Commands whose first arguments are runs: how many, and the options allowed after them. */
-const RUN_COMMANDS = new Map<string, readonly [runs: number, options: readonly string[]]>([
+/** Commands whose first arguments are runs. */
+const RUN_COMMANDS = new Map<string, RunRule>([
   ['fork', [1, ['--at', '--live', '--detach', '-d', '--pace', '--seed', '--add', '--alone', '--json']]],
   ['likely', [1, ['--check', '--moments', '--futures', '--json']]],
   ['diff', [2, []]],
@@ -25,22 +29,34 @@ export const ALLOWED_COMMANDS: readonly string[] = [
   ...DOCKER.map((each) => `docker HOST ${each}`),
 ];
 
-export function isAllowed(words: unknown): words is readonly string[] {
-  if (!Array.isArray(words) || !words.every((word) => typeof word === 'string' && !word.includes('\0'))) return false;
-  const [command = '', ...rest] = words as readonly string[];
-  if (command === 'docker') {
-    return (
-      rest[0]?.startsWith('-') === false
-      && DOCKER.some((each) => each.split(' ').every((word, place) => rest[place + 1] === word))
-    );
-  }
+/** The arguments of `netreel` in a request. A refusal says what is allowed in their place. */
+export function allowedWords(words: unknown): readonly string[] {
+  if (!Array.isArray(words) || !words.every(isWord)) throw new HttpError(400, 'words: expected a list of texts');
+  const [command = '', ...rest] = words;
   const rule = RUN_COMMANDS.get(command);
-  if (rule === undefined) return LAB_COMMANDS.includes(command);
-  const [runs, options] = rule;
-  return rest.every((word, place) =>
+  if (rule !== undefined) checkRunWords(command, rest, rule);
+  else if (!(command === 'docker' ? isDockerAllowed(rest) : LAB_COMMANDS.includes(command)))
+    throw new HttpError(400, `the console does not run this command; it runs only ${ALLOWED_COMMANDS.join(', ')}`);
+  return words;
+}
+
+const isWord = (word: unknown): word is string => typeof word === 'string' && !word.includes('\0');
+
+const isDockerAllowed = ([host, ...words]: readonly string[]): boolean =>
+  host?.startsWith('-') === false
+  && DOCKER.some((each) => each.split(' ').every((word, place) => words[place] === word));
+
+function checkRunWords(command: string, words: readonly string[], [runs, options]: RunRule): void {
+  const isAllowed = (word: string, place: number): boolean =>
     place < runs
       ? /^\w[\w.-]*$/.test(word) && !word.endsWith('.reel')
-      : !word.startsWith('-') || options.includes(word.split('=')[0]!),
+      : !word.startsWith('-') || options.includes(word.split('=')[0]!);
+  if (words.every(isAllowed)) return;
+  const usage = `${command}${' RUN'.repeat(runs)}`;
+  const further = options.length === 0 ? 'no option' : `only the options ${options.join(', ')}`;
+  throw new HttpError(
+    400,
+    `the console runs ${usage}, where RUN is the name of a run, and after that takes ${further}`,
   );
 }
 

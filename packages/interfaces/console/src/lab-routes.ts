@@ -4,7 +4,7 @@ import { type Socket, connect } from 'node:net';
 import { type LabState, engineOf, labsUp, askControl } from '@netreel/lab';
 import type { WebSocket } from 'ws';
 import type { CommandResult, LabInfo, ShownMoment } from './api.js';
-import { ALLOWED_COMMANDS, isAllowed, located, runCommand } from './commands.js';
+import { ALLOWED_COMMANDS, allowedWords, located, runCommand } from './commands.js';
 import { type ApiRequest, HttpError, type Route } from './route.js';
 import { statusOf } from './runs.js';
 import { openTerminal } from './terminal.js';
@@ -23,7 +23,8 @@ export const LAB_ROUTES: readonly Route[] = [
     path: '/api/command',
     about:
       `Runs a netreel command, without a shell: ${ALLOWED_COMMANDS.map((each) => `\`${each}\``).join(', ')}. `
-      + 'Runs are given by name, before any option. Options that name files or servers are refused.',
+      + 'Runs are given by name, before any option. Options that name files or servers are refused. '
+      + 'A refusal has status 400, and says what is allowed.',
     takes: {
       words: 'the arguments of `netreel`, as a list',
       lab: 'the lab to act on, `""` for the unnamed one (default: this console\'s)',
@@ -100,8 +101,8 @@ async function labInfo(request: ApiRequest): Promise<LabInfo> {
 }
 
 async function command({ source, runs, body, signal }: ApiRequest): Promise<CommandResult> {
-  const { words, lab = source.paths.lab ?? '' } = body;
-  if (!isAllowed(words)) throw new HttpError(400, 'the console does not run this command');
+  const { lab = source.paths.lab ?? '' } = body;
+  const words = allowedWords(body['words']);
   if (typeof lab !== 'string') throw new HttpError(400, 'lab: expected a name');
   // If a standby fails, the command itself says why.
   return (await runs.standbys.fork(words, lab)) ?? runCommand(source.paths, lab, located(source, words), signal);
