@@ -23,7 +23,7 @@ import {
 import { type RunFork, discardIfDiskFull, threadedJournal } from '@netreel/runtime';
 import { ReportRedaction } from '@netreel/share';
 import type { StepResult } from '@netreel/world';
-import { outcomeLines } from '../report/outcome.js';
+import type { StepOutput } from '../report/step-outputs.js';
 import { maskedResult, stepCountOf, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { type TrustOptions, checksText, isTrusted } from './trust.js';
@@ -40,7 +40,7 @@ export async function recordBranch(
   plan: ReplayPlan,
   options: BranchOptions,
   fork?: RunFork,
-): Promise<Outcome> {
+): Promise<Outcome & { readonly steps: readonly StepOutput[] }> {
   const { paths } = context;
   const { lab, manifest } = plan;
   const forks = [...(manifest.forks ?? []), ...(fork === undefined ? [] : [fork])];
@@ -93,8 +93,8 @@ export async function recordBranch(
     await files.finish(made.run, outcome as never);
     await index.finish();
     const masked = redaction.mask(outcome);
-    (options.json === true ? context.err : context.out)(`${outcomeLines(printer.withoutShown(masked)).join('\n')}\n`);
-    return masked;
+    (options.json === true ? context.err : context.out)(`${printer.summary(masked).join('\n')}\n`);
+    return { ...masked, steps: printer.outputs() };
   } catch (error) {
     if (run !== undefined && error === refusal) await removeRun(paths, files, run);
     throw run === undefined ? error : await discardIfDiskFull(files, run, error);

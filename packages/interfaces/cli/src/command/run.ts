@@ -9,7 +9,6 @@ import { ReportRedaction, missedFolders, sharing, unusedEntries } from '@netreel
 import type { RunResult } from '@netreel/queue';
 import type { Variables } from '@netreel/scenario';
 import { runJunit } from '../report/run-junit.js';
-import { outcomeLines } from '../report/outcome.js';
 import {
   type WorkloadRequests, maskedResult, plottedResult, requestsOf, stepCountOf, stepPrinter,
 } from '../report/steps.js';
@@ -98,10 +97,10 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   share.chooseDate?.({ lab: scenario.lab, text, mayAdvance: false, projectImages: [] });
   const { outcome, worker, store } = ran;
   const reproduce = reproduceLine(file, outcome, options, redaction);
-  write(`${outcomeLines(steps.withoutShown(outcome), reproduce).join('\n')}\n`);
+  write(`${steps.summary(outcome, reproduce).join('\n')}\n`);
   if (worker !== undefined) write(`worker   ${worker}\n`);
   if (store !== undefined) write(`store    ${store}\n`);
-  if (options.json === true) context.out(`${JSON.stringify(resultJson(ran))}\n`);
+  if (options.json === true) context.out(`${JSON.stringify({ ...resultJson(ran), steps: steps.outputs() })}\n`);
   const status = outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
   context.exit(status);
   await writeReport(context, status, options.junit, () => runJunit([{ name: scenario.name, outcome, reproduce }]));

@@ -6,7 +6,6 @@ import { netreelLine, runEmbedded, conductAndRecord, runAndRecord } from '@netre
 import { EXIT } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
 import { GROUPS } from '../program/traits.js';
-import { outcomeLines } from '../report/outcome.js';
 import { stepCountOf, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { traceCommand } from './trace.js';
@@ -22,7 +21,7 @@ export async function tourCommand(context: CommandContext, mode: 'embedded' | 'p
   const printer = stepPrinter(context, stepCountOf(scenario));
   const outcome = mode === 'processes' ? await conductAndRecord(context, scenario, text, printer)
     : await runAndRecord(context, scenario, text, printer);
-  out(`${outcomeLines(printer.withoutShown(outcome)).join('\n')}\n`);
+  out(`${printer.summary(outcome).join('\n')}\n`);
 
   out('\nThe same run once more, in one process, without any server …\n');
   const startedMs = Date.now();

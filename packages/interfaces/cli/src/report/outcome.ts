@@ -8,8 +8,8 @@ import { measureLines } from './measure-lines.js';
 import { visible } from './visible.js';
 import { wayLines } from './way-lines.js';
 
-/** `reproduce`: the command that brings the same run. */
-export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
+/** `reproduce`: the command that brings the same run. `output`: the one that prints its steps' whole output. */
+export function outcomeLines(outcome: Outcome, reproduce?: string, output?: string): string[] {
   const { state, passed, failed, undecided } = conclusionOf(outcome.checks);
   return [
     '',
@@ -20,6 +20,7 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
     `${markOf(state === 'passed')} ${passed.length} checks held, ${failed.length + undecided.length} failed`
       + undecidedRemark(undecided.length),
     ...(state === 'passed' || reproduce === undefined ? [] : [`again    ${reproduce}`]),
+    ...(output === undefined ? [] : [`output   ${output}`]),
     `run      ${outcome.run}`,
     `ran      ${formatTime(outcome.virtualNs)} of virtual time in ${(outcome.wallMs / 1000).toFixed(1)} s ` +
       `(${outcome.mode})`,

@@ -19,7 +19,7 @@ it("shows a failing command's error in place of its pull's progress", async () =
     complaints: [],
   } as unknown as StepResult;
   const { text } = await home.run(async (context) => stepPrinter(context, 1).result(result));
-  expect(text).toMatch(/docker run app\n +cannot connect to db\n +… 13 more lines\n +exit status 1\n$/);
+  expect(text).toMatch(/docker run app\n +cannot connect to db\n +… 13 more lines; --json .*\n +exit status 1\n$/);
 });
 
 it.each([

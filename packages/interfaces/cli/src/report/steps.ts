@@ -6,10 +6,13 @@ import { formatTime, writeDuration } from '@netreel/sim';
 import { CHECK_MARKS, type CheckState, type WorkloadSeries, readableLoad, requestLog, stateOf,
   workloadSeries } from '@netreel/views';
 import { type Scenario, type StepResult, isProgressLine } from '@netreel/world';
-import { type Outcome, type RunObserver, commandLines, skipText } from '@netreel/lab';
+import { type CheckOutcome, type Outcome, type RunObserver, commandLines, netreelLine, runWords,
+  skipText } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
+import { outcomeLines } from './outcome.js';
 import { type Style, paint } from './paint.js';
 import { ProgressLine } from './progress.js';
+import { type StepOutput, stepOutputOf } from './step-outputs.js';
 import { visible } from './visible.js';
 
 const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
@@ -17,13 +20,15 @@ const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
 const STYLES: Readonly<Record<CheckState, Style>> =
   { passed: 'green', failed: 'red', undecided: 'yellow', skipped: 'yellow' };
 
-/** Lines of a command's output that are shown; the history has them all. */
+/** Lines of a command's output that are shown; `--json` has them all. */
 const LINES_SHOWN = 10;
 
 /** What a run tells while it goes on, printed. */
 export interface StepPrinter extends RunObserver {
-  /** The outcome for the summary below the steps, without the errors that those have shown. */
-  withoutShown(outcome: Outcome): Outcome;
+  /** The lines below the steps, without the errors that those have shown. `reproduce` brings the same run. */
+  summary(outcome: Outcome, reproduce?: string): string[];
+  /** With `isJson`: what the commands have printed, in the order of their steps. */
+  outputs(): StepOutput[];
 }
 
 /** The complaint about an exit status, and the line of standard error that it quotes. */
@@ -43,9 +48,16 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
   };
   const styled = (style: Style, text: string): string => paint(colour, style, visible(text));
   const printed = new Map<number, readonly string[]>();
+  const outputs: StepOutput[] = [];
+  let isCut = false;
+  const withoutShown = (check: CheckOutcome): CheckOutcome => {
+    const [complaint = ''] = printed.get(check.step ?? 0) ?? [];
+    return { ...check, detail: check.detail.replace(complaint, () => complaint.replace(EXIT_COMPLAINT, '$1')) };
+  };
   return {
     result(result) {
       const { step } = result;
+      if (isJson && step.kind === 'command') outputs.push(stepOutputOf(result, headline(result)));
       const held = result.complaints.length === 0;
       const place = `${String(result.index + 1).padStart(String(steps).length)}/${steps}`;
       const at = formatTime(result.endedAt).padStart(13);
@@ -57,18 +69,15 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
       const remark = result.skipped ? styled('yellow', `  (${skipText(result)})`) : '';
       write(`${mark} ${styled('dim', `${place} ${at}`)}  ${visible(headline(result))}${remark}\n`);
       const shows = step.kind === 'command' && !(held && step.brief === true);
-      const lines = shows ? shown(result) : [];
+      const { lines, leftOut } = shows ? shown(result) : { lines: [], leftOut: 0 };
+      isCut ||= leftOut > 0;
       for (const line of lines) write(`      ${styled('dim', line)}\n`);
       for (const complaint of complaintsBeside(lines.join('\n'), result)) write(`      ${styled('red', complaint)}\n`);
       if (!held) printed.set(result.index + 1, result.complaints);
     },
-    withoutShown: (outcome) => ({
-      ...outcome,
-      checks: outcome.checks.map((check) => {
-        const [complaint = ''] = printed.get(check.step ?? 0) ?? [];
-        return { ...check, detail: check.detail.replace(complaint, () => complaint.replace(EXIT_COMPLAINT, '$1')) };
-      }),
-    }),
+    summary: (outcome, reproduce) => outcomeLines({ ...outcome, checks: outcome.checks.map(withoutShown) }, reproduce,
+      isCut && !isJson ? netreelLine('rerun', ...runWords(outcome.run), '--json') : undefined),
+    outputs: () => [...outputs].sort((a, b) => a.step - b.step),
     simulated: () => progress.end(),
     notice: (text) => write(`${styled('yellow', `! ${text}`)}\n`),
   };
@@ -116,7 +125,7 @@ export function headline(result: StepResult): string {
 
 /** A workload's record is put into words first, as a mask could make it unreadable. */
 export function maskedResult(result: StepResult, redaction: ReportRedaction): StepResult {
-  return redaction.mask({ ...result, stdout: outputOf(result), stderr: '' });
+  return redaction.mask({ ...result, stdout: outputOf({ ...result, stderr: '' }) });
 }
 
 export interface PlottedResult extends StepResult {
@@ -149,7 +158,7 @@ export function outputOf({ step, stdout, stderr, commands }: StepResult): string
   return `${step.kind === 'command' && step.workload !== undefined ? readableLoad(stdout) : stdout}${stderr}`;
 }
 
-function shown(result: StepResult): string[] {
+function shown(result: StepResult): { readonly lines: readonly string[]; readonly leftOut: number } {
   const { exit, complaints } = result;
   const lines = textLines(outputOf(result));
   // An id alone tells nobody anything.
@@ -157,8 +166,10 @@ function shown(result: StepResult): string[] {
   // A pull's progress would push out what the command itself has printed, such as its error.
   const own = telling.filter((line) => !isProgressLine(line) || line.startsWith('WARNING: '));
   const first = (own.length > 0 && (exit > 0 || telling.length > LINES_SHOWN) ? own : telling).slice(0, LINES_SHOWN);
-  const cut = telling.length > first.length ? [...first, `… ${telling.length - first.length} more lines`] : first;
-  return exit > 0 && !complaints.some((each) => EXIT_COMPLAINT.test(each)) ? [...cut, `exit status ${exit}`] : cut;
+  const leftOut = telling.length - first.length;
+  const cut = leftOut > 0 ? [`… ${leftOut} more lines; --json of run and rerun has all`] : [];
+  const status = exit > 0 && !complaints.some((each) => EXIT_COMPLAINT.test(each)) ? [`exit status ${exit}`] : [];
+  return { lines: [...first, ...cut, ...status], leftOut };
 }
 
 function textLines(text: string): string[] {
