@@ -79,6 +79,7 @@ export { FIRST_EPHEMERAL_PORT } from './host/read-sockets.js';
 export { type Flows, type Peer, type Traffic, readTraffic } from './host/read-traffic.js';
 export { HOST_SCRIPT } from './host/script.js';
 export { type HostOptions, checkHostname, shellFor } from './host/sources.js';
+export { CONNECTIONS_MAX } from './host/watch-script.js';
 export { Adjustments, STAND_IN } from './plan/adjustments.js';
 export {
   type Step,

@@ -6,6 +6,9 @@ import { HOST_FUNCTIONS, STATE_FORMAT, STATE_HEADING } from './script.js';
 /** `ip monitor` writes this to its standard error when its socket has overflowed, and goes on. */
 export const LOST_NOTIFICATIONS = 'netlink receive error';
 
+/** The request `connections` lists at most so many of each namespace. */
+export const CONNECTIONS_MAX = 200;
+
 export const WATCH_SCRIPT = String.raw`# netreel record
 ${HOST_FUNCTIONS}
 watching=1 monitors=
@@ -88,6 +91,24 @@ checksum() {
     esac
   done | sed -E '/^#|_lft/d; s/\[[0-9:]+]$|(expires|timeout|packets|bytes) [0-9a-z]+//g' | cksum
 }
+# Takes namespaces, as in host,PID,PID, and addresses. Prints the figures of the TCP connections with those addresses.
+connections() {
+  has ss || return 127
+  spaces=$1 filter="dst [$2]"; shift 2
+  for address; do filter="$filter or dst [$address]"; done
+  set -f; list="ss -Htin state established state syn-sent"; IFS=,; set -- $spaces; unset IFS
+  for space; do
+    if [ "$space" = host ]; then $list "$filter"; else [ -z "$sudo" ] && nsenter -t "$space" -n $list "$filter"; fi &&
+      echo "listed $space" || echo failed
+  done | awk '
+    /^(listed|failed)/ { print; count = 0; next }
+    /^[A-Z]/ { row = $1 " " $4 " " $5; next }
+    count++ < ${CONNECTIONS_MAX} {
+      for (at = 1; at <= NF; at++)
+        if ($at ~ /^(rtt|minrtt|backoff|bytes_acked|delivered|unacked|retrans|dsack_dups):/) row = row " " $at
+      print row
+    }'
+}
 engines() { [ -r /proc/1/comm ] && { grep -sl '^[0-9]* (dockerd) [^Z]' /proc/[0-9]*/stat || :; }; }
 
 trap 'stop "*"' EXIT; trap exit HUP INT TERM PIPE
@@ -97,7 +118,7 @@ while read -r request words; do
     begin) echo ${STATE_HEADING} ${STATE_FORMAT} ;;
     end) echo end ;;
     host_settings | host_tables | host_members | follow | stop) $request $words </dev/null ;;
-    listening | counters | stamps | traffic | engines) part $request $request $words ;;
+    listening | counters | stamps | traffic | connections | engines) part $request $request $words ;;
     counts) (counts $words) ;;
     checksum | slow-checksum) part $request checksum $words ;;
     enter) enter $words 2>/dev/null </dev/null ;;

@@ -25,16 +25,27 @@ import {
   valuesOf,
   withHosts,
 } from '@netreel/clone';
+import { KernelPaths, type RoundTrips } from './paths/kernel-paths.js';
+import type { PathLog } from './paths/path-log.js';
 import { TrafficWatch } from './traffic-watch.js';
 
 const SURVEY_MS = 10_000;
 /** A UDP socket of the host on an ephemeral port is a server's once it is this old. */
 const SERVER_AGE_MS = 60_000;
 
+export interface HostSurroundings {
+  readonly paths: PathLog;
+  readonly roundTrips: RoundTrips;
+  readonly cluster: () => Cluster;
+  readonly onChange: (atMs: number) => void;
+  readonly now: () => number;
+}
+
 export class HostWatch {
   blindness: string | undefined;
   private readonly shell: HostShell;
   private readonly traffic: TrafficWatch;
+  private readonly paths: KernelPaths;
   private mirror: HostMirror | undefined;
   private name = '';
   private facts: HostFacts | undefined;
@@ -51,12 +62,11 @@ export class HostWatch {
   constructor(
     private readonly api: EngineApi,
     options: HostOptions,
-    cluster: () => Cluster,
-    private readonly onChange: (atMs: number) => void,
-    private readonly now: () => number,
+    private readonly around: HostSurroundings,
   ) {
     this.shell = shellFor(api.url, options);
-    this.traffic = new TrafficWatch(cluster, now);
+    this.traffic = new TrafficWatch(around.cluster, around.now);
+    this.paths = new KernelPaths(around.paths, around.roundTrips, around.now);
   }
 
   /** Adds to what the engines report. */
@@ -135,10 +145,11 @@ export class HostWatch {
     const { mirror } = this;
     if (mirror === undefined) return false;
     await mirror.look();
+    if (this.committed !== undefined) await this.paths.read(this.name, this.around.cluster(), mirror);
     const hasChanged = isEngineLost && mirror.state.update(await mirror.session.ask(['engines']));
-    const isSurvey = this.now() - this.surveyMs >= SURVEY_MS && this.udpSinceMs !== undefined;
+    const isSurvey = this.around.now() - this.surveyMs >= SURVEY_MS && this.udpSinceMs !== undefined;
     if (isSurvey) {
-      this.surveyMs = this.now();
+      this.surveyMs = this.around.now();
       await mirror.survey();
     }
     return (await this.traffic.read(mirror, isSurvey || isLast, isLast)) || hasChanged;
@@ -146,7 +157,7 @@ export class HostWatch {
 
   /** Reads the stale parts, and says whether any differs. Nothing shows before {@link commit}. */
   async read({ info, running, items }: EngineState): Promise<boolean> {
-    const mirror = (this.mirror ??= new HostMirror(this.shell, this.onChange, this.now));
+    const mirror = (this.mirror ??= new HostMirror(this.shell, this.around.onChange, this.around.now));
     const ports = running.flatMap(({ Ports }) => Ports ?? []).filter(({ Type }) => Type === 'udp');
     mirror.sockets.udpPorts = new Set(ports.map(({ PrivatePort }) => PrivatePort));
     const hasChanged = await mirror.read((items.containers ?? []).filter(mayFilter).map(idOf));

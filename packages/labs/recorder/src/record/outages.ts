@@ -4,7 +4,7 @@
 import type { TimedStep } from './changes.js';
 import { type Cluster, type Host, clockTime, isUp, outageOf, powerOff } from '@netreel/clone';
 import { hasLeft } from './membership.js';
-import { type State, type Stretch } from './stretch.js';
+import type { State, Stretch } from './stretch.js';
 
 /** A manager calls a node down after three missed heartbeats of 5 s, counted from the last one that arrived. */
 const DETECTION_MS = 14_000;
@@ -18,6 +18,8 @@ export interface Outage extends Pick<Absence, 'host' | 'start' | 'end'> {
   readonly restartedIn?: State | undefined;
   /** The state that first shows the host after its simulated engine has started again, even with live restore. */
   readonly startedIn?: State | undefined;
+  /** When the host had no power. */
+  readonly off?: { readonly fromMs: number; readonly untilMs: number | undefined } | undefined;
   /** Whether the simulated host has no power in that state. */
   isOff(state: State): boolean;
 }
@@ -77,6 +79,7 @@ function explain(absence: Absence, hosts: readonly string[]): Outage {
   const untilMs = hasSurvived || back === undefined ? end?.atMs : bootMs(absence, back);
   return {
     ...running,
+    off: hasSurvived ? undefined : { fromMs, untilMs: untilMs && Math.max(fromMs, untilMs) },
     isOff: ({ atMs }) => !hasSurvived && atMs >= fromMs && atMs < ((back ?? end)?.atMs ?? Infinity),
     note: `${period}; replayed as ${hasSurvived ? 'a partition' : absence.hasRebooted ? 'a reboot' : 'a power loss'}`,
     restartedIn: hasSurvived ? undefined : back,

@@ -19,6 +19,7 @@ import { Follower, RETRY_MS, type Recording } from './follower.js';
 import { lastRecorded } from './frames.js';
 import type { HostWatch } from './host-watch.js';
 import { lockFolder } from './lock.js';
+import { PathLog } from './paths/path-log.js';
 import type { Witness } from './seen/seen.js';
 import type { UrlWatch } from './seen/url-watch.js';
 import { HEARTBEAT_MS, SegmentWriter } from './segments.js';
@@ -47,6 +48,7 @@ export class ClusterRecorder {
   private readonly followers = new Map<RemoteEngine, Follower>();
   private readonly hosts = new Map<RemoteEngine, HostWatch>();
   private readonly witnesses: Witness[] = [];
+  private readonly paths: PathLog;
   private urlWatch: UrlWatch | undefined;
   private readonly edits = new Edits();
   private withHosts = (cluster: Cluster): Cluster => cluster;
@@ -71,6 +73,8 @@ export class ClusterRecorder {
       for (const follower of this.followers.values()) follower.noteEngineChange(this.clock.now());
     });
     this.reader = new ClusterReader(this.past.cluster, this.clock.now);
+    this.paths = new PathLog(this.clock.now);
+    this.witnesses.push(this.paths);
     this.writer = new SegmentWriter(options.folder, options.ringMs, this.witnesses);
   }
 
@@ -144,14 +148,13 @@ export class ClusterRecorder {
   private async watchHosts(): Promise<void> {
     // The readers of hosts load the simulation, which would double the size of every recorder.
     const { HostWatch } = await import('./host-watch.js');
+    const cluster = (): Cluster => this.stored ?? this.cluster();
+    const around = { paths: this.paths, roundTrips: new Map(), cluster, now: this.clock.now };
     for (const remote of this.remotes) {
       const onChange = (atMs: number): void => this.followers.get(remote)?.noteChange(atMs);
-      this.hosts.set(
-        remote,
-        new HostWatch(remote, this.options, () => this.stored ?? this.cluster(), onChange, this.clock.now),
-      );
+      this.hosts.set(remote, new HostWatch(remote, this.options, { ...around, onChange }));
     }
-    this.withHosts = (cluster) => HostWatch.joined(cluster, [...this.hosts.values()]);
+    this.withHosts = (engines) => HostWatch.joined(engines, [...this.hosts.values()]);
   }
 
   private async startWitnesses(): Promise<void> {
@@ -173,6 +176,7 @@ export class ClusterRecorder {
       this.urlWatch = await startWatch(watch, {
         followers: this.followers,
         remotes: this.remotes,
+        paths: this.paths,
         memories: this.past.urls,
         cluster: () => this.stored,
         now: this.clock.now,

@@ -45,8 +45,14 @@ export function recordedUntilMs(folder: string): number {
   );
 }
 
-/** `rename` is applied to items as they are read. */
-export function readStretch(folder: string, fromMs: number, toMs: number, rename = (items: Cluster) => items): Stretch {
+/** `rename` is applied to items as they are read. Of successive states with one `essenceOf`, the first is kept. */
+export function readStretch(
+  folder: string,
+  fromMs: number,
+  toMs: number,
+  rename = (items: Cluster) => items,
+  essenceOf = (cluster: Cluster): unknown => cluster,
+): Stretch {
   const endMs = Math.min(toMs, recordedUntilMs(folder));
   const view = new WallTimeView(folder, endMs);
   const { segments } = view;
@@ -62,8 +68,12 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
   const states: (Omit<State, 'hasInsides'> & { readonly recorder: number })[] = [];
   // Counts the starts of recorders, each of which may be another release with other options.
   let recorder = 0;
+  let last: { readonly cluster: Cluster; readonly essence: unknown } | undefined;
   const add = (atMs: number, cluster: Cluster): void => {
-    if (cluster === states.at(-1)?.cluster) return;
+    if (cluster === last?.cluster) return;
+    const before = last?.essence;
+    last = { cluster, essence: essenceOf(cluster) };
+    if (last.essence === before) return;
     if (atMs <= fromMs) states.length = 0;
     if (states.push({ atMs: Math.max(atMs, fromMs), cluster, recorder }) > STATES_MAX)
       throw tooLong(`${STATES_MAX} changes`);
@@ -95,15 +105,7 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
   }
   if (states.length === 0) throw new UserError(EXIT.damaged, `that stretch cannot be read: ${gaps.join('; ')}`);
   if (endMs - states[0]!.atMs > DAYS_MAX * 86_400_000) throw tooLong(`${DAYS_MAX} days`);
-  // By the clock before a step back, the stretch may begin before that step.
-  const steps = view.steps.filter(({ atMs, byMs }) => atMs + Math.max(0, -byMs) >= fromMs && atMs <= endMs);
-  for (const { atMs, byMs, isLowerBound } of steps.slice(-STEPS_SHOWN)) {
-    gaps.push(
-      `the recorder's clock was ${stepText(byMs, isLowerBound)} at ${clockTime(atMs)}; `
-        + 'all times are by the clock as it was set at the end',
-    );
-  }
-  if (steps.length > STEPS_SHOWN) gaps.push(`that clock was set ${steps.length} times in all`);
+  gaps.push(...stepNotes(view, fromMs, endMs));
   if (missed > 0) gaps.push(`${missed} short-lived containers were removed before they could be inspected`);
   const withInsides = new Set(states.filter(({ cluster }) => hasSockets(cluster)).map((each) => each.recorder));
   const marked = states.map(({ atMs, cluster, ...each }) => ({
@@ -112,6 +114,19 @@ export function readStretch(folder: string, fromMs: number, toMs: number, rename
     hasInsides: withInsides.has(each.recorder),
   }));
   return { states: withExits(withLastMachines(withTrueMembers(marked))), endMs, gaps };
+}
+
+function stepNotes(view: WallTimeView, fromMs: number, endMs: number): string[] {
+  // By the clock before a step back, the stretch may begin before that step.
+  const steps = view.steps.filter(({ atMs, byMs }) => atMs + Math.max(0, -byMs) >= fromMs && atMs <= endMs);
+  const notes = steps
+    .slice(-STEPS_SHOWN)
+    .map(
+      ({ atMs, byMs, isLowerBound }) =>
+        `the recorder's clock was ${stepText(byMs, isLowerBound)} at ${clockTime(atMs)}; `
+        + 'all times are by the clock as it was set at the end',
+    );
+  return steps.length > STEPS_SHOWN ? [...notes, `that clock was set ${steps.length} times in all`] : notes;
 }
 
 const hasSockets = ({ containers, services }: Cluster): boolean =>

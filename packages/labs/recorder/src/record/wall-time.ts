@@ -73,7 +73,7 @@ function intactSetting(file: string, setting: ClockSetting | undefined): ClockSe
 
 /** The times that engines report stay as they are, and their hosts' offsets make up for the shift. */
 function shifted(frame: ReadFrame, byMs: number): ReadFrame {
-  const { put, watched, logged } = frame;
+  const { put, watched, logged, paths } = frame;
   const dated = <T extends { readonly atMs: number }>(each: T): T => ({ ...each, atMs: each.atMs + byMs });
   const host = (item: Item): Host => ({ ...(item as Host), clockOffsetMs: (item as Host).clockOffsetMs - byMs });
   const runnable = (item: Item & Partial<Runnable>): Item => {
@@ -102,6 +102,9 @@ function shifted(frame: ReadFrame, byMs: number): ReadFrame {
       },
     }),
     ...(watched && { watched: watched.map((url) => ({ ...url, outcomes: url.outcomes.map(dated) })) }),
+    ...(paths && {
+      paths: paths.map((path) => ({ ...path, samples: path.samples.map(([atMs, ...rest]) => [atMs + byMs, ...rest]) })),
+    }),
     ...(logged && { logged: Object.fromEntries(Object.entries(logged).map(([id, all]) => [id, all.map(dated)])) }),
   };
 }

@@ -69,7 +69,7 @@ it.each([
   ['E\0\0\0\x20SFATAL\0', 'PostgreSQL'],
 ])('takes the greeting %j for an error, and keeps only its code', async (text, code) => {
   const server = createTcpServer((socket) => socket.end(text, 'latin1'));
-  const { atMs: _atMs, isTouchy: _isTouchy, ...reply } = await replyOf(server, 'tcp://HOST');
+  const { atMs: _atMs, isTouchy: _isTouchy, times: _times, ...reply } = await replyOf(server, 'tcp://HOST');
   expect(reply).toEqual({ kind: 'rejected', code, address: '127.0.0.1' });
 });
 

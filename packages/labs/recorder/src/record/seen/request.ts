@@ -19,6 +19,8 @@ export interface Reply extends Omit<Outcome, 'isUp' | 'greeting'> {
   readonly distrust?: string | undefined;
   /** The server has greeted as one that counts handshakes without a login. */
   readonly isTouchy?: boolean;
+  /** From the first SYN to its answer, which may be a refusal, and to the end of an answer in HTTP. */
+  readonly times?: { readonly handshakeMs?: number | undefined; readonly answerMs?: number | undefined };
 }
 
 interface Progress {
@@ -59,6 +61,12 @@ export function requestOnce(
   const { scheme, host, port } = target.address;
   return new Promise((resolve) => {
     let reply: Reply = { atMs: now(), kind: 'timed-out', address: addresses[0]?.address };
+    let startedMs = performance.now();
+    let handshakeMs: number | undefined;
+    const noteHandshake = (): void => {
+      // The time for a second address includes the wait for the first.
+      if ((socket.autoSelectFamilyAttemptedAddresses?.length ?? 1) === 1) handshakeMs = performance.now() - startedMs;
+    };
     const socket = connect({
       host: target.via ?? host,
       port,
@@ -67,10 +75,12 @@ export function requestOnce(
       autoSelectFamilyAttemptTimeout: HANDSHAKE_MS / 2,
       lookup: (_name, _options, done) => void setImmediate(() => done(null, addresses)),
     });
+    socket.once('connectionAttempt', () => void (startedMs = performance.now()));
     const progress: Progress = {
       reach: (kind, details) => void (reply = { ...reply, kind, atMs: now(), ...details }),
       end: (kind, code, greeting) => {
-        resolve({ ...reply, kind, code, greeting });
+        const answerMs = kind === 'answered' ? performance.now() - startedMs : undefined;
+        resolve({ ...reply, kind, code, greeting, times: { handshakeMs, answerMs } });
         clearTimeout(timer);
         socket.destroy();
       },
@@ -79,9 +89,11 @@ export function requestOnce(
     let timer = setTimeout(expire, HANDSHAKE_MS * Math.min(addresses.length, 2));
     const fail = (error: NodeJS.ErrnoException & { errors?: NodeJS.ErrnoException[] }): void => {
       const kinds = (error.errors ?? [error]).flatMap(({ code = '' }) => CONNECT_ERRORS[code] ?? []);
+      if (reply.kind === 'timed-out' && kinds[0] === 'refused') noteHandshake();
       progress.end(reply.kind === 'timed-out' ? (kinds[0] ?? 'no-route') : 'closed');
     };
     socket.on('error', fail).once('connect', () => {
+      noteHandshake();
       progress.reach(scheme === 'tcp' ? 'accepted' : 'silent', { address: socket.remoteAddress });
       clearTimeout(timer);
       if (scheme === 'tcp') return awaitGreeting(socket.off('error', fail), limitMs, progress);

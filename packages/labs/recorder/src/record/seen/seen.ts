@@ -1,6 +1,7 @@
-// What a recorder sees beside the states of a cluster: the outcomes of watched URLs, and the errors in logs.
+// What a recorder sees beside the states of a cluster: the outcomes of watched URLs, errors in logs, and paths.
 
 import type { Complaint, LoggedError } from '@netreel/clone';
+import type { StoredPath } from '../paths/path-log.js';
 import type { Outcome, WatchedAddress } from './outcome.js';
 
 export interface Span {
@@ -59,6 +60,8 @@ export interface SeenFrame {
   readonly logged?: Readonly<Record<string, readonly LogEntry[]>>;
   /** With `--with-logs`: in a segment's first frame, and when it changes. */
   readonly unreadLogs?: readonly string[];
+  /** Since format 5. */
+  readonly paths?: readonly StoredPath[];
 }
 
 /** Works beside the recorder's readings, which never wait for it. */

@@ -2,11 +2,11 @@
 
 import type { Follower } from '../follower.js';
 import type { RemoteEngine } from '@netreel/clone';
-import type { PublishedSurroundings, PublishedTargets } from './published-targets.js';
+import type { PublishedTargets } from './published-targets.js';
 import { PUBLISHED, type Target, targetsOf } from './targets.js';
 import { type UrlSurroundings, UrlWatch } from './url-watch.js';
 
-interface Surroundings extends Omit<UrlSurroundings, 'named' | 'published'>, Pick<PublishedSurroundings, 'cluster'> {
+interface Surroundings extends Omit<UrlSurroundings, 'named' | 'published'> {
   readonly remotes: readonly RemoteEngine[];
   readonly followers: ReadonlyMap<RemoteEngine, Follower>;
 }

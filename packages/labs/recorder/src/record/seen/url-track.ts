@@ -1,5 +1,6 @@
 // Judges the replies of one watched URL, and reduces them to the changes of its outcome.
 
+import type { RequestPath } from '../paths/request-path.js';
 import { UsualGreeting } from './greeting.js';
 import { GATEWAY_STATUSES, type Outcome, isSameOutcome, outcomeText } from './outcome.js';
 import type { Reply } from './request.js';
@@ -37,6 +38,7 @@ export class UrlTrack {
     private readonly target: Pick<Target, 'address' | 'isFound'>,
     private memory: UrlMemory,
     private readonly notice: (text: string) => void,
+    private readonly path?: RequestPath,
   ) {}
 
   isDue(atMs: number): boolean {
@@ -97,7 +99,8 @@ export class UrlTrack {
   }
 
   private settle({ startMs, reply }: Required<Request>): void {
-    const { isTouchy: _isTouchy, distrust, greeting, ...seen } = reply;
+    this.path?.note(startMs, reply);
+    const { isTouchy: _isTouchy, times: _times, distrust, greeting, ...seen } = reply;
     const { status = 0 } = seen;
     const isUp = this.isUp(reply);
     if (isUp) this.remember(reply);

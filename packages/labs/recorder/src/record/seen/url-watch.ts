@@ -1,5 +1,9 @@
 // Requests each watched URL once a second, whether or not its earlier requests have ended.
 
+import type { Cluster } from '@netreel/clone';
+import { hostsByAddress } from '../paths/host-addresses.js';
+import { type PathLog, RECORDER } from '../paths/path-log.js';
+import { RequestPath } from '../paths/request-path.js';
 import { Lookups } from './lookups.js';
 import type { PublishedTargets } from './published-targets.js';
 import { REQUEST_MS, requestOnce } from './request.js';
@@ -12,6 +16,8 @@ export interface UrlSurroundings {
   readonly published: Pick<PublishedTargets, 'current' | 'request'> | undefined;
   /** What the folder's last recorder knew, by name. */
   readonly memories: ReadonlyMap<string, UrlMemory>;
+  readonly paths: PathLog;
+  cluster(): Cluster | undefined;
   now(): number;
   notice(text: string): void;
 }
@@ -60,9 +66,20 @@ export class UrlWatch implements Witness {
     for (const target of this.tracks.keys()) if (!targets.includes(target)) this.end(target);
     for (const target of targets.filter((each) => !this.tracks.has(each))) {
       const { name } = target.address;
-      this.tracks.set(target, new UrlTrack(target, this.memories.get(name) ?? {}, notice));
+      this.tracks.set(target, new UrlTrack(target, this.memories.get(name) ?? {}, notice, this.pathTo(target)));
       this.memories.delete(name);
     }
+  }
+
+  private pathTo({ via, address: { name, host } }: Target): RequestPath {
+    // A host may lose its address in an outage.
+    const owners = new Map<string, string | undefined>();
+    return new RequestPath((measurement, address) => {
+      const cluster = this.around.cluster();
+      if (cluster === undefined) return;
+      owners.set(address, hostsByAddress(cluster).get(address) ?? owners.get(address));
+      this.around.paths.add({ from: RECORDER, to: owners.get(address) ?? via ?? host, url: name }, measurement);
+    });
   }
 
   private end(target: Target): void {
