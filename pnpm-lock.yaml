@@ -427,6 +427,63 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
+  packages/chaos/requests:
+    dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../io/errors
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../explore
+      '@netreel/images':
+        specifier: workspace:*
+        version: link:../../guests/images
+      '@netreel/init':
+        specifier: workspace:*
+        version: link:../init
+      '@netreel/kept-builds':
+        specifier: workspace:*
+        version: link:../../labs/kept-builds
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../../labs/lab
+      '@netreel/project':
+        specifier: workspace:*
+        version: link:../project
+      '@netreel/queue':
+        specifier: workspace:*
+        version: link:../queue
+      '@netreel/run-store':
+        specifier: workspace:*
+        version: link:../../labs/run-store
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../../io/runtime
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../../labs/scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../../labs/share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
+      '@netreel/trials':
+        specifier: workspace:*
+        version: link:../trials
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../../cluster/views
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../../cluster/world
+      tinyglobby:
+        specifier: 0.2.17
+        version: 0.2.17
+
   packages/chaos/trials:
     dependencies:
       '@netreel/checkers':
@@ -965,6 +1022,12 @@ importers:
       '@netreel/reach':
         specifier: workspace:*
         version: link:../../cluster/reach
+      '@netreel/reports':
+        specifier: workspace:*
+        version: link:../reports
+      '@netreel/requests':
+        specifier: workspace:*
+        version: link:../../chaos/requests
       '@netreel/run-store':
         specifier: workspace:*
         version: link:../../labs/run-store
@@ -974,9 +1037,6 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
-      '@netreel/schedules':
-        specifier: workspace:*
-        version: link:../../cluster/schedules
       '@netreel/share':
         specifier: workspace:*
         version: link:../../labs/share
@@ -998,12 +1058,6 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
-      echarts:
-        specifier: 6.1.0
-        version: 6.1.0
-      tinyglobby:
-        specifier: 0.2.17
-        version: 0.2.17
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -1128,6 +1182,12 @@ importers:
       '@netreel/reach':
         specifier: workspace:*
         version: link:../../cluster/reach
+      '@netreel/reports':
+        specifier: workspace:*
+        version: link:../reports
+      '@netreel/requests':
+        specifier: workspace:*
+        version: link:../../chaos/requests
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../../io/runtime
@@ -1188,6 +1248,57 @@ importers:
       preact:
         specifier: 11.3.0
         version: 11.3.0
+
+  packages/interfaces/reports:
+    dependencies:
+      '@netreel/console':
+        specifier: workspace:*
+        version: link:../console
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../../chaos/drill
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../io/errors
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../../chaos/explore
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../../labs/lab
+      '@netreel/queue':
+        specifier: workspace:*
+        version: link:../../chaos/queue
+      '@netreel/requests':
+        specifier: workspace:*
+        version: link:../../chaos/requests
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../../labs/scenario
+      '@netreel/schedules':
+        specifier: workspace:*
+        version: link:../../cluster/schedules
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../../labs/share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../../cluster/views
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../../cluster/world
+      echarts:
+        specifier: 6.1.0
+        version: 6.1.0
 
   packages/interfaces/testkit:
     dependencies:

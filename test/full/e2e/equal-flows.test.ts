@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Spread } from '../../../packages/interfaces/cli/src/report/sweep/results.js';
+import type { Spread } from '../../../packages/chaos/requests/src/run/sweep-results.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();

@@ -36,12 +36,12 @@ const command = (name: string): string => `packages/interfaces/cli/src/command/$
 
 describe.each([
   ['every command', [BEGIN], 31, ['cli', 'errors', 'isexe', 'lab', 'text', 'which']],
-  ['--help', [BEGIN, PROGRAM], 250, ['cli', 'commander', 'errors', 'isexe', 'lab', 'runtime', 'scenario',
-    'sim', 'text', 'which']],
+  ['--help', [BEGIN, PROGRAM], 250, ['cli', 'commander', 'errors', 'isexe', 'lab', 'reports', 'runtime',
+    'scenario', 'sim', 'text', 'which']],
   ['docker HOST ps', [BEGIN, command('docker')], 398, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
     'engine', 'errors', 'isexe', 'lab', 'patterns', 'sim', 'text', 'which']],
   ['ls', [BEGIN, PROGRAM, command('ls')], 360, ['cli', 'commander', 'engine', 'errors', 'isexe', 'lab',
-    'protocol', 'run-store', 'runtime', 'scenario', 'sim', 'text', 'which']],
+    'protocol', 'reports', 'run-store', 'runtime', 'scenario', 'sim', 'text', 'which']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);
 

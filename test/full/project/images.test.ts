@@ -113,6 +113,6 @@ test('the library has init and the drill', async () => {
     'held',
     true,
     expect.stringContaining('web stays down'),
-    'fault: there is no such option',
+    'fault: drill has no such option; did you mean faults?',
   ]);
 });

@@ -28,6 +28,7 @@ const AREAS = {
     'packages/linux/load',
     'packages/interfaces/library',
     'packages/interfaces/cli',
+    'packages/interfaces/reports',
     'packages/labs/scenario',
     'packages/labs/clone',
     'packages/docker/swarm',
@@ -39,6 +40,8 @@ const AREAS = {
   'full/docs': ['docs', 'README.md', 'packages/interfaces/cli/src/program'],
   'full/e2e': [
     'packages/interfaces/cli',
+    'packages/interfaces/reports',
+    'packages/chaos/requests',
     'packages/chaos/explore',
     'packages/chaos/trials',
     'packages/cluster/schedules',
@@ -91,7 +94,13 @@ const AREAS = {
   'full/servers': ['packages/linux/servers'],
   'full/sites': ['packages/cluster/host/src/sites', 'packages/cluster/host/src/control'],
   'full/supervisor': ['packages/guests/supervisor', 'packages/io/native'],
-  'full/workers': ['packages/chaos/queue', 'packages/chaos/trials', 'packages/labs/run-store', 'deploy/workers'],
+  'full/workers': [
+    'packages/chaos/queue',
+    'packages/chaos/requests',
+    'packages/chaos/trials',
+    'packages/labs/run-store',
+    'deploy/workers',
+  ],
   'full/workloads': ['packages/linux/load', 'packages/base/checkers'],
 };
 

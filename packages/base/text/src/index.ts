@@ -10,5 +10,6 @@ export { shortList } from './short-list.js';
 export { didYouMean, similar } from './similar.js';
 export { isPasswordParameter, splitUrl } from './url-parts.js';
 export { URL_PASSWORDS, maskUrlPasswords } from './url-passwords.js';
+export { visible } from './visible.js';
 export { wrapWords } from './wrap-words.js';
 export { type FlowValue, composeValue, yamlFlow } from './yaml-flow.js';

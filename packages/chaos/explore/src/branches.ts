@@ -1,7 +1,7 @@
 // Runs the branches of a run: each repeats it up to a further fault, which a pool can do in a copy of one lab.
 
 import { planOf } from '@netreel/schedules';
-import type { Verdict } from '@netreel/trials';
+import type { TrialResult } from '@netreel/trials';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { Outcome, Series } from './series.js';
 
@@ -11,7 +11,7 @@ export interface BranchHost {
   readonly bugs: readonly string[];
   isWanted(): boolean;
   /** Whether no branch is to follow one with this verdict. */
-  isLast(verdict: Verdict): boolean;
+  isLast(verdict: TrialResult): boolean;
 }
 
 /** Returns them in the order of time. A run that has failed has none, as they would only fail again. */

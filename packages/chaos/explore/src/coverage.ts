@@ -1,6 +1,6 @@
 // The situations that the runs of a search have reached.
 
-import { FEATURE_KINDS, type Verdict, decodeFeatures } from '@netreel/trials';
+import { FEATURE_KINDS, type TrialResult, decodeFeatures } from '@netreel/trials';
 
 export interface CoverageSummary {
   /** Distinct pairs of consecutive event types on one node. */
@@ -30,7 +30,7 @@ export class Coverage {
     };
   }
 
-  add({ features = [], missed, reached }: Verdict): void {
+  add({ features = [], missed, reached }: TrialResult): void {
     for (const kind of FEATURE_KINDS)
       for (const feature of features.flatMap((each) => decodeFeatures(each[kind]))) this.features[kind].add(feature);
     for (const name of missed) if (!this.sometimes.has(name)) this.sometimes.set(name, false);

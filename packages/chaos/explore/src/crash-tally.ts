@@ -1,7 +1,7 @@
 // Which sorts of crash points the runs of a search have listed, and at which of them a crash has struck.
 
 import { type Budget, type Moment, crashWaysOf } from '@netreel/schedules';
-import type { Verdict } from '@netreel/trials';
+import type { TrialResult } from '@netreel/trials';
 
 export interface CrashPointSummary {
   readonly sorts: number;
@@ -28,7 +28,7 @@ export class CrashTally {
   private hasOnlyFirstList = true;
 
   /** The list of the run without faults holds only until another comes, since that run gets no crashes. */
-  list({ crashPoints }: Pick<Verdict, 'crashPoints'>, budget: Budget, isUndisturbed = false): void {
+  list({ crashPoints }: Pick<TrialResult, 'crashPoints'>, budget: Budget, isUndisturbed = false): void {
     if (crashPoints === undefined) return;
     if (this.hasOnlyFirstList) this.listed.clear();
     this.hasOnlyFirstList = isUndisturbed;

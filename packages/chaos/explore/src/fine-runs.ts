@@ -1,7 +1,7 @@
 // The part of a search that has `interleaving: fine`, and so sees the orders of threads that the default hides.
 
 import { type Budget, laterBudget } from '@netreel/schedules';
-import type { FaultSpan, Verdict } from '@netreel/trials';
+import type { FaultSpan, TrialResult } from '@netreel/trials';
 import type { SearchedScenario } from './searched-scenario.js';
 import { Series } from './series.js';
 
@@ -15,7 +15,7 @@ export const FINE_GENERATION_PART = 4;
  */
 export function fineSeries(
   written: SearchedScenario,
-  fine: Verdict,
+  fine: TrialResult,
   coarse: FaultSpan,
   budget: Budget,
 ): Series | undefined {

@@ -4,7 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
 import { type Budget, type Moment, hasFaults, overAtOf } from '@netreel/schedules';
 import { MINUTE, hasRealImages, writeDuration } from '@netreel/sim';
-import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from '@netreel/trials';
+import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type TrialResult, isTimedOut } from '@netreel/trials';
 import type { Workload } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { ApplicationFacts } from './application-facts.js';
@@ -17,9 +17,9 @@ import { longestGraceNs, measureStopNs } from './stop-time.js';
 export interface Preparation {
   readonly budget: Budget;
   /** The verdict without faults. */
-  readonly baseline: Verdict;
+  readonly baseline: TrialResult;
   /** What faults can be aimed at in that run. */
-  readonly seen: Pick<Verdict, 'moments' | 'crashPoints'>;
+  readonly seen: Pick<TrialResult, 'moments' | 'crashPoints'>;
   /** A final check has failed only if it also fails after so much more time. */
   readonly graceNs: number;
 }
@@ -35,7 +35,7 @@ export async function prepare(
   source: ScenarioSource,
   runner: ScheduleRunner,
   bugs: readonly string[],
-  first: Verdict | undefined,
+  first: TrialResult | undefined,
   notice: (text: string) => void,
 ): Promise<Preparation> {
   const { written } = runner;
@@ -97,7 +97,7 @@ interface Surveyed {
   readonly facts: ApplicationFacts;
   /** Whether a step or a check looks at the lab once, after the faults. */
   readonly looksAtEnd: boolean;
-  readonly baseline: Verdict;
+  readonly baseline: TrialResult;
   readonly points: readonly Moment[];
 }
 
@@ -121,7 +121,7 @@ async function prepareApplication(
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
   if (setUpEndsAt !== undefined) runner.setUp = span.setUp;
-  const waiting = async (ns: number): Promise<Verdict | undefined> =>
+  const waiting = async (ns: number): Promise<TrialResult | undefined> =>
     ns === 0 ? baseline : runner.verdictOf(withLongerWait({ ...written.undisturbed, bugs }, ns));
   const [leastNs, wishedNs] = [lackingWaitNs(facts, healedAt), lackingWaitNs(facts, looksAtEnd ? overAt : healedAt)];
   const longer = await waiting(wishedNs);
@@ -142,7 +142,7 @@ async function prepareApplication(
 }
 
 /** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */
-function passed(verdict: Verdict | undefined, name: string, ranPrograms: boolean): Verdict {
+function passed(verdict: TrialResult | undefined, name: string, ranPrograms: boolean): TrialResult {
   if (verdict === undefined) {
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }

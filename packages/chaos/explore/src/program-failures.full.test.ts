@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
-import { type Verdict, runJob } from '@netreel/trials';
+import { type TrialResult, runJob } from '@netreel/trials';
 import { SearchedScenario } from './searched-scenario.js';
 
 /** A trial of one host, with the checks that a search adds. Texts among `steps` are commands. */
-function tried(steps: readonly (string | object)[], rest: object = {}): Verdict {
+function tried(steps: readonly (string | object)[], rest: object = {}): TrialResult {
   const source = new ScenarioText(
     'a.yaml',
     JSON.stringify({
@@ -17,7 +17,7 @@ function tried(steps: readonly (string | object)[], rest: object = {}): Verdict 
   );
   const written = new SearchedScenario(source, scenarioOf(source).lab);
   written.ensureChecks();
-  return runJob({ scenario: written.contentOf(written.undisturbed, written.seed), files: {} }) as Verdict;
+  return runJob({ scenario: written.contentOf(written.undisturbed, written.seed), files: {} }) as TrialResult;
 }
 
 /** Runs `command` in a container that has `files` in /app. */
@@ -27,7 +27,7 @@ function program(
   files: Record<string, string>,
   after: readonly (string | object)[],
   { options = '', ...rest }: Record<string, unknown> = {},
-): Verdict {
+): TrialResult {
   return tried(
     [
       `docker create --name app ${String(options)} ${image} ${command}`,
@@ -43,11 +43,12 @@ function program(
   );
 }
 
-const shell = (script: string, after: readonly (string | object)[] = [{ wait: '1s' }], rest = {}): Verdict =>
+const shell = (script: string, after: readonly (string | object)[] = [{ wait: '1s' }], rest = {}): TrialResult =>
   program('busybox', 'sh /app/main.sh', { 'main.sh': script }, after, rest);
-const node = (code: string, after: readonly (string | object)[], rest = {}): Verdict =>
+const node = (code: string, after: readonly (string | object)[], rest = {}): TrialResult =>
   program('node:20', 'node /app/main.js', { 'main.js': code }, after, rest);
-const details = ({ failures }: Verdict): string[] => failures.map(({ detail }) => detail.replace(/ at [\d.]+m?s/, ''));
+const details = ({ failures }: TrialResult): string[] =>
+  failures.map(({ detail }) => detail.replace(/ at [\d.]+m?s/, ''));
 const line = (fields: object): string =>
   JSON.stringify({ antithesis_assert: { hit: true, must_hit: true, ...fields } });
 const append = (text: string): string => `printf '%s\\n' '${text}' >> $ANTITHESIS_OUTPUT_DIR/sdk.jsonl\n`;
@@ -177,7 +178,7 @@ describe('assertions', () => {
 describe('no-crashes', () => {
   const RESTART = { options: '--restart always' };
   const NEEDS_DB = 'while wget -q -T 1 -O /dev/null http://db; do sleep 1; done; echo no database; exit 1';
-  const withDatabase = (script: string, after: readonly (string | object)[]): Verdict =>
+  const withDatabase = (script: string, after: readonly (string | object)[]): TrialResult =>
     tried([
       'docker network create net',
       `docker run -d --name app --network net --restart always busybox sh -c '${script}'`,

@@ -1,6 +1,6 @@
 // What the runs of a search have shown of each assertion of the user's programs.
 
-import type { Verdict } from '@netreel/trials';
+import type { TrialResult } from '@netreel/trials';
 import type { Property } from '@netreel/views';
 
 export interface PropertySummary extends Pick<Property, 'name' | 'kind' | 'status'> {
@@ -24,7 +24,7 @@ export class Properties {
   }
 
   /** Takes the verdict of one run and those of its branches. */
-  addRun(verdicts: readonly Pick<Verdict, 'properties'>[]): void {
+  addRun(verdicts: readonly Pick<TrialResult, 'properties'>[]): void {
     const counted = new Set<string>();
     for (const { name, kind, status, isVacuous } of verdicts.flatMap(({ properties = [] }) => properties)) {
       const key = `${kind}\n${name}`;

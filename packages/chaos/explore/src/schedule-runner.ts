@@ -11,7 +11,7 @@ import {
   type ProbeOrders,
   type Report,
   ResultCache,
-  type Verdict,
+  type TrialResult,
   type WorkerPool,
   isSame,
   isTimedOut,
@@ -90,7 +90,7 @@ export class ScheduleRunner {
   }
 
   /** For a trial that must be valid. */
-  async verdictOf(trial: Trial, options: RunOptions = {}): Promise<Verdict | undefined> {
+  async verdictOf(trial: Trial, options: RunOptions = {}): Promise<TrialResult | undefined> {
     const report = await this.run(trial, options);
     if (report === undefined || !('refused' in report)) return report;
     throw new Error(`the search drew an invalid scenario: ${report.refused}`);
@@ -103,14 +103,14 @@ export class ScheduleRunner {
 }
 
 /** A server that has crashed answers no client, which is no finding of its own. */
-function withoutConsequences(verdict: Verdict): Verdict {
+function withoutConsequences(verdict: TrialResult): TrialResult {
   const { failures } = verdict;
   const isSilence = ({ kind, trouble }: Failure): boolean => kind === 'workload' && SILENCES.has(trouble);
   if (!failures.some(({ check }) => check === CRASH_CHECK)) return verdict;
   return { ...verdict, failures: failures.filter((each) => !isSilence(each)) };
 }
 
-const withoutUndecidedFailures = (verdict: Verdict): Verdict => ({
+const withoutUndecidedFailures = (verdict: TrialResult): TrialResult => ({
   ...verdict,
   failures: verdict.failures.filter(({ isUndecided }) => !isUndecided),
 });

@@ -9,7 +9,7 @@ import {
   type FailureSignature,
   type FaultSpan,
   type ResultCache,
-  type Verdict,
+  type TrialResult,
   type WorkerPool,
   withInventory,
 } from '@netreel/trials';
@@ -67,7 +67,7 @@ export class Search {
   private readonly runner: ScheduleRunner;
   private readonly triage: Triage;
   private trials = 0;
-  private baseline: Verdict | undefined;
+  private baseline: TrialResult | undefined;
   /** The room for faults, unless the scenario chooses its interleaving. */
   private coarseSpan: FaultSpan | undefined;
   /** Whether any run so far had a program for which `interleaving: fine` makes a difference. */
@@ -133,7 +133,7 @@ export class Search {
   }
 
   /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
-  async undisturbed(): Promise<Verdict | undefined> {
+  async undisturbed(): Promise<TrialResult | undefined> {
     const startedMs = performance.now();
     this.baseline = await this.runner.verdictOf(this.undisturbedTrial, { inventory: true, rareLines: true });
     this.caveats = this.baseline?.caveats ?? [];
@@ -211,7 +211,7 @@ export class Search {
     return fineSeries(this.written, verdict, this.coarseSpan, budget);
   }
 
-  private examineUndisturbed(alone: Trial, verdict: Verdict): Promise<void> {
+  private examineUndisturbed(alone: Trial, verdict: TrialResult): Promise<void> {
     return this.triage.examine([undisturbedOutcome(alone, verdict)], this.runs, true);
   }
 
@@ -239,7 +239,7 @@ export class Search {
     const outcomes: TrialOutcome[] = [];
     const { budget } = series;
     const { runner } = this;
-    const isLast = (verdict: Verdict): boolean => this.options.stopAtFirst === true && this.triage.isNew(verdict);
+    const isLast = (verdict: TrialResult): boolean => this.options.stopAtFirst === true && this.triage.isNew(verdict);
     const propose = this.rota.deal(series, from, until, this.length.count > 1);
     const probes = { ...this.rota.probes(series), features: true, effects: true, isTimed: true } as const;
     let next = from;
@@ -282,7 +282,7 @@ export class Search {
   }
 }
 
-const undisturbedOutcome = (alone: Trial, verdict: Verdict): Outcome => ({
+const undisturbedOutcome = (alone: Trial, verdict: TrialResult): Outcome => ({
   verdict,
   schedules: [{ seed: 0, plan: [], steps: [], placed: [], drawn: 0, alone, together: undefined }],
 });

@@ -1,7 +1,7 @@
 import { ScenarioText, readBudget, scenarioOf, scheduleStepOf } from '@netreel/scenario';
 import { clusterOf, drawPlan, isSeed, repairs } from '@netreel/schedules';
 import { SECOND } from '@netreel/sim';
-import { type Verdict, runJob } from '@netreel/trials';
+import { type TrialResult, runJob } from '@netreel/trials';
 import { SearchedScenario } from './searched-scenario.js';
 import { Series, SeriesLength } from './series.js';
 
@@ -20,7 +20,7 @@ ${rest}explore: { faults: 2, between: [10s, 20s], lasting: [1s, 5s], kinds: [KIN
 function seriesOf(rest = '', kind = 'power-loss'): { readonly series: Series; readonly written: SearchedScenario } {
   const source = new ScenarioText('series.yaml', text(rest).replace('KIND', kind));
   const written = new SearchedScenario(source, scenarioOf(source).lab);
-  const baseline = runJob({ scenario: written.contentOf(written.undisturbed, written.seed), files: {} }) as Verdict;
+  const baseline = runJob({ scenario: written.contentOf(written.undisturbed, written.seed), files: {} }) as TrialResult;
   return { written, series: new Series(written, readBudget(source, [0, 0]), baseline) };
 }
 

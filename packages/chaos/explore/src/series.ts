@@ -17,7 +17,7 @@ import {
   shifted,
 } from '@netreel/schedules';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
-import { type Phase, type ProbeOrders, type Verdict, waitOf } from '@netreel/trials';
+import { type Phase, type ProbeOrders, type TrialResult, waitOf } from '@netreel/trials';
 import type { SearchedScenario } from './searched-scenario.js';
 
 export type Proposal = Pick<Schedule, 'plan' | 'strategy' | 'branching'>;
@@ -27,7 +27,7 @@ export interface Branching {
   /** What the run must observe. */
   readonly probes: ProbeOrders;
   /** For each branch: the steps that it adds, the earliest first. */
-  stepsAfter(verdict: Verdict): (readonly ScheduleStep[])[];
+  stepsAfter(verdict: TrialResult): (readonly ScheduleStep[])[];
 }
 
 /** One schedule of a trial. */
@@ -52,7 +52,7 @@ export interface Schedule {
 /** A trial and the schedules that it got through. Only the last of them can have failed. */
 export interface Outcome {
   readonly schedules: readonly Schedule[];
-  readonly verdict: Verdict;
+  readonly verdict: TrialResult;
   /** Those of the first schedule. They count as parts of its run. */
   readonly branches?: readonly Outcome[];
 }
@@ -77,7 +77,7 @@ export class Series {
   constructor(
     private readonly written: SearchedScenario,
     readonly budget: Budget,
-    undisturbed?: Verdict,
+    undisturbed?: TrialResult,
     readonly interleaving?: Trial['interleaving'],
   ) {
     const { steps, meanwhile } = written.undisturbed;

@@ -4,7 +4,7 @@
 import type { ThreadStack } from '@netreel/lab';
 import { type Trial, hasKind, isFault } from '@netreel/schedules';
 import type { SimTime } from '@netreel/sim';
-import { CRASH_CHECK, type Failure, type Verdict, isSame } from '@netreel/trials';
+import { CRASH_CHECK, type Failure, type TrialResult, isSame } from '@netreel/trials';
 import type { Finding, Located } from './finding.js';
 import type { ScheduleRunner } from './schedule-runner.js';
 
@@ -80,7 +80,7 @@ export async function withCrashPoints(runner: ScheduleRunner, known: Finding): P
   return finding;
 }
 
-function withStacks<T extends Located>(located: T, verdict: Verdict | undefined): T {
+function withStacks<T extends Located>(located: T, verdict: TrialResult | undefined): T {
   const { stacks: more = [], problem } = verdict?.stacks ?? {};
   const stacks = [...(located.stacks ?? []), ...more];
   return { ...located, ...(stacks.length > 0 && { stacks }), ...(problem && { stacksProblem: problem }) };

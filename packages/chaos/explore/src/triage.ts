@@ -9,7 +9,7 @@ import {
   type Failure,
   type FailureSignature,
   TIMED_OUT,
-  type Verdict,
+  type TrialResult,
   isSame,
   isTimedOut,
 } from '@netreel/trials';
@@ -80,7 +80,7 @@ export class Triage {
   }
 
   /** Whether a verdict has a failure of a kind that was not seen before. */
-  isNew({ failures }: Verdict): boolean {
+  isNew({ failures }: TrialResult): boolean {
     return failures.some((failure) => !this.isReported(failure) && !this.late.has(failure.check));
   }
 
@@ -145,7 +145,7 @@ export class Triage {
   }
 
   /** Reports what is new among the failures of a trial, and returns all that it looked at. */
-  private async explainTrial(given: Trial, run: number, known?: Verdict): Promise<readonly Failure[]> {
+  private async explainTrial(given: Trial, run: number, known?: TrialResult): Promise<readonly Failure[]> {
     const seen: Failure[] = [];
     let trial = given;
     let failures = known?.failures.slice();

@@ -1,7 +1,7 @@
 // What a search has really tried: the faults and variations that met something, and the work of each strategy.
 
 import { type ScheduleStep, type Trial, aimOf, isFault, isSeed, writtenStep } from '@netreel/schedules';
-import type { UndecidedCheck, Verdict } from '@netreel/trials';
+import type { UndecidedCheck, TrialResult } from '@netreel/trials';
 import { type CrashPointSummary, CrashTally } from './crash-tally.js';
 import type { Outcome, Schedule } from './series.js';
 import { hasSpoiltSetUp } from './spoilt-set-up.js';
@@ -88,7 +88,7 @@ export class Tried {
     return met;
   }
 
-  private countStrategy({ seed, strategy = '' }: Schedule, verdict: Verdict, schedules: number): StrategyCount {
+  private countStrategy({ seed, strategy = '' }: Schedule, verdict: TrialResult, schedules: number): StrategyCount {
     const count = (this.strategies[strategy] ??= { runs: 0, cpuSeconds: 0, findings: 0 });
     count.cpuSeconds += (verdict.cpuMs ?? 0) / 1000 / schedules;
     if (verdict.failures.length > 0 || verdict.unjudged !== undefined) this.suspects.set(seed, count);
@@ -122,7 +122,7 @@ const ALL_ALIKE = {
   remedy: 'allow more in explore.kinds or explore.between, or add a workload',
 };
 
-function metStepsOf({ meanwhile }: Trial, { effects }: Verdict): ScheduleStep[] {
+function metStepsOf({ meanwhile }: Trial, { effects }: TrialResult): ScheduleStep[] {
   return [
     ...meanwhile.filter(isFault).filter((_, place) => effects?.faults[place]),
     ...meanwhile.filter(({ type, at }) => type === 'command' && effects?.commandsAt.includes(at)),

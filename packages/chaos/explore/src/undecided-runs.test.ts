@@ -1,5 +1,5 @@
 import type { Trial } from '@netreel/schedules';
-import type { Verdict } from '@netreel/trials';
+import type { TrialResult } from '@netreel/trials';
 import { UndecidedRuns } from './undecided-runs.js';
 
 const PLAIN: Trial = { bugs: [], hosts: ['host1'], steps: [], meanwhile: [] };
@@ -8,7 +8,7 @@ const VARIED: Trial = {
   meanwhile: [{ type: 'fault', at: 0, kinds: [], keys: { surge: 'items' }, variation: 'surges' }],
 };
 
-const verdictOf = (reason: string): Verdict => ({
+const verdictOf = (reason: string): TrialResult => ({
   failures: [],
   undecided: [{ check: 'items', detail: 'lost write', reason, remedy: 'wait' }],
   reached: [],

@@ -2,7 +2,7 @@
 
 import { doubtLines } from '@netreel/lab';
 import type { Trial } from '@netreel/schedules';
-import { type UndecidedCheck, type Verdict, withoutNumbers } from '@netreel/trials';
+import { type UndecidedCheck, type TrialResult, withoutNumbers } from '@netreel/trials';
 import { anomalyLines } from '@netreel/views';
 import { scheduleLines } from './finding-lines.js';
 
@@ -33,7 +33,7 @@ export class UndecidedRuns {
   private readonly tallies = new Map<string, UndecidedTally>();
 
   /** `seed` is that of the schedule, and undefined for a run without faults. */
-  add({ undecided = [] }: Verdict, trial: Trial, seed: number | undefined): void {
+  add({ undecided = [] }: TrialResult, trial: Trial, seed: number | undefined): void {
     for (const first of undecided) {
       const key = `${first.check}\n${withoutNumbers(first.reason)}`;
       const tally = this.tallies.get(key) ?? { first, trial, seeds: new Set(), needsNoFault: false };

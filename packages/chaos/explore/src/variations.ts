@@ -2,7 +2,7 @@
 
 import type { SimTime } from '@netreel/sim';
 import { type Trial, type Variations, variationOf } from '@netreel/schedules';
-import { type Failure, type Resident, TIMED_OUT, type Verdict, isSame } from '@netreel/trials';
+import { type Failure, type Resident, TIMED_OUT, type TrialResult, isSame } from '@netreel/trials';
 import { STORM_CHECK } from '@netreel/views';
 import type { ApplicationFacts } from './application-facts.js';
 import { type TargetChoice, hostsWorkload, isNamed, runsTests, testCommandsOf } from './targets.js';
@@ -55,7 +55,7 @@ export const withoutVariations = (trial: Trial): Trial => ({
 });
 
 /** A correct program may exceed a bound on latency or rate under a variation, which may also keep a check undecided. */
-export function withBoundsUnjudged(verdict: Verdict): Verdict {
+export function withBoundsUnjudged(verdict: TrialResult): TrialResult {
   const isBound = (failure: Failure): boolean =>
     (failure.kind === 'availability' && failure.isOfTests !== true)
     || failure.check === STORM_CHECK

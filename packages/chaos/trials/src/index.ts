@@ -23,6 +23,6 @@ export { SharedStarts } from './start/shared-starts.js';
 export { type CopyTimes, type StartHint, StartPlan } from './start/start-plan.js';
 export { type StartedLab, startedLab } from './start/started-lab.js';
 export { TrialRun, runTrial } from './trial.js';
-export { CRASH_CHECK, SIMULATOR_CHECK, TIMED_OUT, isTimedOut, undecidedOf } from './verdict.js';
-export type { Failure, UndecidedCheck, Verdict } from './verdict.js';
+export { CRASH_CHECK, SIMULATOR_CHECK, TIMED_OUT, isTimedOut, undecidedOf } from './trial-result.js';
+export type { Failure, TrialResult, UndecidedCheck } from './trial-result.js';
 export { WrittenScenario, waitOf, writeScenario } from './written.js';

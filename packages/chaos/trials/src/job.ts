@@ -7,7 +7,7 @@ import type { Phase } from './phases.js';
 import type { ProbeOrders } from './probes/all.js';
 import type { StackOrder } from './probes/stacks.js';
 import type { FailureSignature } from './signature.js';
-import type { Verdict } from './verdict.js';
+import type { TrialResult } from './trial-result.js';
 
 /** From `at` on, random numbers come from `seed`. */
 export interface Branch {
@@ -43,4 +43,4 @@ export interface Job extends ProbeOrders {
 }
 
 /** The verdict, or the reason why the scenario is invalid. Shrinking can produce an invalid fault. */
-export type Report = Verdict | { readonly refused: string };
+export type Report = TrialResult | { readonly refused: string };

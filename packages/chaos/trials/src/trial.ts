@@ -19,7 +19,7 @@ import { StackProbe } from './probes/stacks.js';
 import { TimeSplit } from './time-split.js';
 import { TrialProbes } from './probes/all.js';
 import { isSame, kindOf } from './signature.js';
-import { type Failure, SIMULATOR_CHECK, TIMED_OUT, type Verdict, verdictOf } from './verdict.js';
+import { type Failure, SIMULATOR_CHECK, TIMED_OUT, type TrialResult, verdictOf } from './trial-result.js';
 
 export type TrialOptions = Omit<Job, 'scenario' | 'files'>;
 
@@ -44,7 +44,7 @@ export interface TrialParts {
 const kept: { world?: World } = {};
 
 /** Runs a scenario to its end. Apart from a time-out, the verdict is a function of the scenario and the options. */
-export function runTrial(scenario: Scenario, options: TrialOptions = {}): Verdict {
+export function runTrial(scenario: Scenario, options: TrialOptions = {}): TrialResult {
   const run = new TrialRun(scenario, options);
   const verdict = run.finish(options);
   run.close();
@@ -182,7 +182,7 @@ export class TrialRun {
   }
 
   /** The limit of wall time counts from `startedMs`. */
-  finish(options: TrialOptions, startedMs = performance.now()): Verdict {
+  finish(options: TrialOptions, startedMs = performance.now()): TrialResult {
     const { world, maker, judge, operator: { results }, scenario, subscriptions } = this;
     const probes = this.begin(options);
     const first = scenario.steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
@@ -208,7 +208,7 @@ export class TrialRun {
   }
 
   private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, startedMs: number,
-    watch?: DrillWatch | SequenceWatch): Verdict {
+    watch?: DrillWatch | SequenceWatch): TrialResult {
     const { scenario, operator, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
@@ -287,7 +287,7 @@ export class TrialRun {
     }
   }
 
-  private aborted(failure: Omit<Failure, 'at'>, phases: Phases | undefined): Verdict {
+  private aborted(failure: Omit<Failure, 'at'>, phases: Phases | undefined): TrialResult {
     const at = this.world.until;
     return { failures: [{ ...failure, at }], reached: [], missed: [], virtualNs: at, quiet: [0, 0],
       series: { schedules: phases?.begun ?? 1, hasRecovered: false } };
@@ -307,7 +307,7 @@ export class TrialRun {
   }
 }
 
-function observationOf(watch: DrillWatch | undefined): Pick<Verdict, 'observation'> {
+function observationOf(watch: DrillWatch | undefined): Pick<TrialResult, 'observation'> {
   const observation = watch?.observation();
   return observation ? { observation } : {};
 }

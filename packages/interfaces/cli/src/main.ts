@@ -7,9 +7,9 @@ import type { Command } from 'commander';
 import type { JournalFault } from '@netreel/runtime';
 import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
+import { visible } from '@netreel/text';
 import type { CommandContext } from './command/context.js';
 import type { CommandTraits } from './program/traits.js';
-import { visible } from './report/visible.js';
 
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
 export async function main(typed: readonly string[], root: string): Promise<void> {

@@ -30,7 +30,19 @@ export type { Measurement, Measures, Way, WorkloadFigures } from './measure.js';
 export { openRun } from './past.js';
 export type { HostThen, Moment, RecordedRun } from './past.js';
 export { ScenarioFailed, runScenario } from './scenario-run.js';
-export type { ScenarioOutcome, Vars } from './scenario-run.js';
+export type { ScenarioOutcome } from './scenario-run.js';
+export type {
+  BatchOptions,
+  ScenarioChoices,
+  ScenarioOptions,
+  SweepOptions,
+  Vars,
+  WorkerOptions,
+} from './run-options.js';
+export { BatchFailed, runScenarios, sweep } from './batch-run.js';
+export type { BatchOutcome, SweepOutcome } from './batch-run.js';
+export { rerun } from './rerun.js';
+export type { RerunOptions, RerunOutcome } from './rerun.js';
 export { serve, serveHttp } from './serving.js';
 export type { Answer, HttpAnswer, HttpRequest, Service } from './serving.js';
 export type { EngineTables, Tables } from './tables.js';

@@ -1,19 +1,16 @@
 // `netreel init` and `netreel drill` as functions.
 
-import { join } from 'node:path';
-import { EXIT, UserError } from '@netreel/errors';
-import { machineFor } from '@netreel/lab';
 import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
 import { adviceOf, harnessAdvice, initProject, serviceReports } from '@netreel/init';
-import { type DrillRequest, type ProjectContext, drillProject } from '@netreel/project';
-import { MILLISECOND, MINUTE, type EngineVersion, engineNamed, engineVersions } from '@netreel/sim';
-import { SharedStarts, fastPool, localPool } from '@netreel/trials';
+import { type DrillRequest, drillProject } from '@netreel/project';
+import { MILLISECOND, MINUTE } from '@netreel/sim';
+import { SharedStarts } from '@netreel/trials';
+import { poolFor } from '@netreel/requests';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
-import { nearestPlaces } from './recording.js';
-import { type Vars, asTexts } from './scenario-run.js';
+import { SHARED_READERS, engine, inNearestHome, refuse, refuseUnknown } from './requests.js';
+import type { Vars } from './run-options.js';
 
-const STORE_VARIABLE = 'NETREEL_IMAGE_STORE';
 const DURATION_MAX_NS = 30 * MINUTE;
 
 /** The arguments of `netreel init`. */
@@ -150,45 +147,55 @@ export class DrillFailed extends Error {
   }
 }
 
+const INIT_KEYS: Record<keyof InitOptions, true> = {
+  files: true,
+  profiles: true,
+  envFiles: true,
+  images: true,
+  trial: true,
+  hosts: true,
+  swarm: true,
+  har: true,
+  test: true,
+  openapi: true,
+  requests: true,
+  login: true,
+  headers: true,
+  visit: true,
+  ci: true,
+};
+
+const DRILL_KEYS: Record<keyof DrillOptions, true> = {
+  quick: true,
+  soak: true,
+  upgradeFrom: true,
+  upgradeEngine: true,
+  oldImages: true,
+  services: true,
+  exclude: true,
+  faults: true,
+  lasting: true,
+  within: true,
+  delay: true,
+  baseline: true,
+  strict: true,
+  failOn: true,
+  failed: true,
+  time: true,
+  cache: true,
+  shortcuts: true,
+  seed: true,
+  vars: true,
+  images: true,
+  parallel: true,
+};
+
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites no file of yours. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const {
-    files = [],
-    images = 'real',
-    trial = true,
-    profiles,
-    envFiles,
-    hosts,
-    swarm,
-    har,
-    ci,
-    openapi,
-    requests,
-    login,
-    headers,
-    visit,
-    test,
-    ...rest
-  } = options;
-  refuseUnknown(rest);
-  const { written, inspection, harness, notes } = await inNearestHome((context) =>
-    initProject(context, {
-      files,
-      images,
-      trial,
-      profiles,
-      envFiles,
-      hosts,
-      swarm,
-      har,
-      ci,
-      openapi,
-      requests,
-      login,
-      headers,
-      visit,
-      test,
-    }),
+  refuseUnknown('init', options, Object.keys(INIT_KEYS));
+  const { files = [], images = 'real', trial = true } = options;
+  const { written, inspection, harness, notes } = await inNearestHome({}, (context) =>
+    initProject(context, { ...options, files, images, trial }),
   );
   if (harness !== undefined) {
     const services = harness.project.services.map(({ name }) => ({ name, kind: 'real', urls: [] }));
@@ -204,16 +211,13 @@ export async function init(options: InitOptions = {}): Promise<InitOutcome> {
  */
 export async function drill(file?: string, options: DrillOptions = {}): Promise<DrillOutcome> {
   const startedMs = Date.now();
-  const { parallel, ...others } = options;
-  const request = requestOf(file, others);
+  refuseUnknown('drill', options, Object.keys(DRILL_KEYS));
+  const request = requestOf(file, options);
   const starts = request.isQuick ? new SharedStarts(warn) : undefined;
-  const { report } = await inNearestHome((context) =>
+  const { report } = await inNearestHome({}, (context) =>
     drillProject(context, request, {
       isRemote: false,
-      openPool: (lab) => {
-        machineFor(lab);
-        return parallel === 0 ? localPool() : (starts?.pool(lab, parallel) ?? fastPool(lab, warn, parallel));
-      },
+      openPool: (lab) => poolFor(context, lab, options, starts),
     }).finally(() => starts?.close()),
   );
   const outcome = { ...report, wallMs: Date.now() - startedMs };
@@ -230,83 +234,28 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
 }
 
-/** Labs in other threads and processes learn the home's image store from the environment. */
-async function inNearestHome<T>(work: (context: ProjectContext) => Promise<T>): Promise<T> {
-  const paths = nearestPlaces();
-  const isSet = Boolean(process.env[STORE_VARIABLE]);
-  if (!isSet) process.env[STORE_VARIABLE] = join(paths.home, 'images');
-  try {
-    return await work({ paths, notice: warn });
-  } finally {
-    if (!isSet) delete process.env[STORE_VARIABLE];
-  }
-}
-
-function requestOf(file: string | undefined, options: Omit<DrillOptions, 'parallel'>): DrillRequest {
-  const {
-    lasting = '10s',
-    within = '60s',
-    delay = '100ms',
-    exclude,
-    vars,
-    images,
-    services,
-    faults,
-    baseline,
-    strict,
-    failOn,
-    seed,
-    failed,
-    time,
-    cache,
-    shortcuts,
-    quick,
-    soak,
-    upgradeFrom,
-    upgradeEngine,
-    oldImages,
-    ...rest
-  } = options;
-  refuseUnknown(rest);
+function requestOf(file: string | undefined, options: DrillOptions): DrillRequest {
+  const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, failed, time, ...others } = options;
+  const { quick, soak, upgradeEngine, parallel: _parallel, ...unchanged } = others;
   return {
+    ...unchanged,
     file,
-    services,
-    faults,
-    baseline,
-    strict,
-    failOn,
-    seed,
     excluded: exclude,
-    vars: asTexts(vars),
+    vars: vars && SHARED_READERS.vars('vars', vars),
     images: images && [images],
     lastingNs: durationOf('lasting', lasting),
     withinNs: durationOf('within', within),
     delayNs: durationOf('delay', delay),
     isQuick: quick,
     soakNs: soak === undefined ? undefined : nanosecondsOf('soak', soak),
-    upgradeFrom,
-    upgradeEngine: upgradeEngine === undefined ? undefined : engineOf(upgradeEngine),
-    oldImages,
+    upgradeEngine: upgradeEngine === undefined ? undefined : engine('upgradeEngine', upgradeEngine),
     onlyFailed: failed,
-    cache,
-    shortcuts,
     timeMs: time === undefined ? undefined : nanosecondsOf('time', time) / MILLISECOND,
   };
 }
 
-function engineOf(given: string | number): EngineVersion {
-  const version = engineNamed(String(given));
-  if (version !== undefined) return version;
-  throw new UserError(EXIT.wrong, `upgradeEngine: expected one of ${engineVersions.join(', ')}`);
-}
-
 function durationOf(key: string, given: Duration): number {
   const ns = nanosecondsOf(key, given);
-  if (ns === 0 || ns > DURATION_MAX_NS) throw new UserError(EXIT.wrong, `${key}: expected more than 0 and at most 30m`);
+  if (ns === 0 || ns > DURATION_MAX_NS) refuse(key, 'expected more than 0 and at most 30m');
   return ns;
-}
-
-function refuseUnknown(rest: object): void {
-  const [key] = Object.keys(rest);
-  if (key !== undefined) throw new UserError(EXIT.wrong, `${key}: there is no such option`);
 }

@@ -1,20 +1,13 @@
 // A scenario file as a test.
 
-import { fileWord, runAndRecord } from '@netreel/lab';
-import { shellWord } from '@netreel/text';
-import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
-import { readScenarioFile } from '@netreel/scenario';
+import { sharing } from '@netreel/share';
+import { openFile, runFile } from '@netreel/requests';
+import { resultJson } from '@netreel/reports';
 import { failedChecks } from './failures.js';
 import type { Measurement, Way, WorkloadFigures } from './measure.js';
-import { warn } from './options.js';
-import { keepNewest, nearestPlaces } from './recording.js';
-
-/** Values for the variables of a scenario, by name. */
-export type Vars = Readonly<Record<string, string | number | boolean>>;
-
-/** @internal */
-export const asTexts = (vars: Vars | undefined): Readonly<Record<string, string>> | undefined =>
-  vars && Object.fromEntries(Object.entries(vars).map(([name, value]) => [name, String(value)]));
+import { keepNewest } from './recording.js';
+import { withPackageRunner } from './requests.js';
+import { type ScenarioOptions, withRunRequest } from './run-options.js';
 
 /** The result of a scenario. */
 export interface ScenarioOutcome {
@@ -22,6 +15,9 @@ export interface ScenarioOutcome {
   readonly run: string;
   readonly seed: number;
   readonly verdict: 'held' | 'failed';
+  readonly mode: 'embedded' | 'processes';
+  /** The hash of all that happened, which is the same in both modes. */
+  readonly history: string;
   /** Nanoseconds of virtual time that it took. */
   readonly virtualNs: number;
   /** One for each step that can fail, and for each check; `at`: when it failed, in nanoseconds. */
@@ -50,23 +46,21 @@ export interface ScenarioOutcome {
   }[];
 }
 
-/** A scenario with a step or check that failed. Thrown by {@link runScenario}. */
+/** A scenario with a step or check that failed. Thrown by {@link runScenario} and {@link rerun}. */
 export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 
-  /** `outcome`: the result of the whole run; `vars`: the values that it was given. */
+  /** `file`: the scenario or the stored run; `outcome`: the result of the whole run; `again`: what repeats it. */
   constructor(
     readonly file: string,
     readonly outcome: ScenarioOutcome,
-    vars: Vars = {},
+    again: string,
   ) {
     super(
       [
         `${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
         ...failedChecks(outcome.checks),
-        `again    npx --no netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${Object.entries(vars)
-          .map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`)
-          .join('')}`,
+        withPackageRunner(`again    ${again}`),
         `look     npx --no netreel log ${outcome.run}`,
       ].join('\n  '),
     );
@@ -74,28 +68,21 @@ export class ScenarioFailed extends Error {
 }
 
 /**
- * Runs a scenario file to its end, records it, and returns the result. `seed` and `vars` override the file's own.
+ * Runs a scenario file to its end, records it, and returns the result.
  * Throws {@link ScenarioFailed} when a step or a check failed or is undecided, and a {@link UserError} with line
  * and column when the file is wrong.
  */
-export async function runScenario(
-  file: string,
-  { seed, vars }: { readonly seed?: number; readonly vars?: Vars } = {},
-): Promise<ScenarioOutcome> {
-  const paths = nearestPlaces();
-  const { scenario, text, sweep } = readScenarioFile(file, seed, sharing({ paths, notice: warn }), {
-    vars: asTexts(vars),
+export function runScenario(file: string, options: ScenarioOptions = {}): Promise<ScenarioOutcome> {
+  return withRunRequest('runScenario', [file], options, async (context, request) => {
+    const opened = openFile(file, sharing(context), request);
+    if (opened.sweep.size > 0) {
+      const names = [...opened.sweep.keys()].join(', ');
+      context.notice(`${file}: runScenario runs one point of a sweep; give it ${names}, or call sweep`);
+    }
+    const { ended, reproduce } = await runFile(context, opened, request);
+    const outcome = resultJson(ended);
+    if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, reproduce);
+    keepNewest(context.paths, outcome.run);
+    return outcome;
   });
-  unusedEntries(scenario).forEach(warn);
-  if (sweep.size > 0) warn(`${file}: runScenario runs one point of a sweep; give it ${[...sweep.keys()].join(', ')}`);
-  const redaction = new ReportRedaction(scenario);
-  const outcome = redaction.mask(
-    await runAndRecord({ paths, notice: () => undefined }, scenario, text, {
-      result: () => undefined,
-      notice: () => undefined,
-    }),
-  );
-  if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, redaction.mask(vars));
-  keepNewest(paths, outcome.run);
-  return outcome;
 }

@@ -9,7 +9,7 @@ import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { cpuMs } from '../cpu-time.js';
 import type { Report } from '../job.js';
 import { TrialRun } from '../trial.js';
-import type { Verdict } from '../verdict.js';
+import type { TrialResult } from '../trial-result.js';
 
 /** A scenario as a run's manifest keeps it. */
 export interface PortableScenario extends Pick<Scenario, 'name' | 'lab'> {
@@ -41,7 +41,7 @@ export const bareResultOf = (result: StepResult): BareResult => ({ ...result, ..
  * Asked in a copy whose real processes have ended. A thread that a program has started there may not have worked. Real
  * processes no longer share the pages that they inherited, so a memory limit may have struck too early.
  */
-export const isTrustedCopy = (report: Report | Pick<Verdict, 'caveats'>): boolean =>
+export const isTrustedCopy = (report: Report | Pick<TrialResult, 'caveats'>): boolean =>
   canFork() && ('refused' in report || report.caveats?.some(({ kind }) => kind === 'limit') !== true);
 
 export function recordedLab(): RecordedLab {

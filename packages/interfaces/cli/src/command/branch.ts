@@ -1,123 +1,28 @@
-// Records a new run from the scenario or the inputs of a recorded one: what `fork` and `rerun` share.
+// Prints the steps and the outcome of a run that `fork` or `rerun` records.
 
-import {
-  BackgroundIndex,
-  type CheckOutcome,
-  type Outcome,
-  type ReplayPlan,
-  createRun,
-  evaluate,
-  forkedOperator,
-  keepBuild,
-  outcomeOf,
-  sharedPast,
-  simulate,
-  unreproducedCaveats,
-  untrustedChecks,
-  withCauses,
-  withoutChecks,
-  guardRuns,
-  markOwnRun,
-  removeRun,
-} from '@netreel/lab';
-import { type RunFork, discardIfDiskFull, threadedJournal } from '@netreel/runtime';
-import { ReportRedaction } from '@netreel/share';
-import type { StepResult } from '@netreel/world';
-import { outcomeLines } from '../report/outcome.js';
-import { maskedResult, stepCountOf, stepPrinter } from '../report/steps.js';
+import type { Outcome, TrustOptions } from '@netreel/lab';
+import { outcomeLines } from '@netreel/reports';
+import type { BranchObserver } from '@netreel/requests';
+import { type StepPrinter, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
-import { type TrustOptions, checksText, isTrusted } from './trust.js';
+import { askingAtTerminal } from './trust.js';
 
 export interface BranchOptions extends TrustOptions {
   readonly json?: boolean;
-  /** Takes the results of steps in place of the terminal. */
-  readonly onResult?: (result: StepResult) => void;
 }
 
-/** With `fork`, the past up to its moment must come out as recorded. Prints the steps and the outcome. */
-export async function recordBranch(
+export function branchPrinter(
   context: CommandContext,
-  plan: ReplayPlan,
-  options: BranchOptions,
-  fork?: RunFork,
-): Promise<Outcome> {
-  const { paths } = context;
-  const { lab, manifest } = plan;
-  const forks = [...(manifest.forks ?? []), ...(fork === undefined ? [] : [fork])];
-  const { operator, results, scenario, added, abandon } = forkedOperator(plan, forks, (result) => {
-    if (result.endedAt < (fork?.at ?? 0)) return;
-    const masked = maskedResult(result, redaction);
-    if (options.onResult === undefined) printer.result(masked);
-    else options.onResult(masked);
-  });
-  const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab, beside: added });
-  const skipped = scenario === undefined ? new Map<string, string>() : await refusedChecks(context, plan, options);
-  const steps = (scenario ? stepCountOf(scenario) : 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
-  const printer = stepPrinter(context, steps, options.json);
-  const startedMs = Date.now();
-  const files = threadedJournal({ kind: 'files', directory: paths.runs }, { report: context.notice });
-  const { refusal } = plan.cutOffs;
-  guardRuns(files, [paths], { trust: refusal === undefined });
-  let run: string | undefined;
-  try {
-    const made = await createRun(files, { name: manifest.name, lab }, manifest.scenario, 'embedded', new Date(), {
-      ...(forks.length > 0 && { forks }),
-      ...(manifest.variables && { variables: manifest.variables }),
-    });
-    run = made.run;
-    keepBuild(paths);
-    if (plan.isOwn) markOwnRun(paths, run);
-    const index = new BackgroundIndex({ paths, run: made.run });
-    const lived = await simulate(
-      lab,
-      operator,
-      made.run,
-      files,
-      fork && sharedPast(plan, fork),
-      fork ? plan.cutOffs.forkedAt(fork.at) : plan.cutOffs.forRerun(),
-    );
-    abandon(lived.until);
-    const asked = scenario ?? { name: manifest.name, lab, thinkTimeNs: 0, stepLimitNs: 0, steps: [], always: [] };
-    const judged = withoutChecks(skipped, forks.some(({ alone }) => alone) ? { ...asked, steps: [] } : asked, results);
-    const ended = { ...lived, results: judged.results, ...(scenario === undefined && { ending: 'done' as const }) };
-    const evaluation = await withCauses(
-      paths,
-      files,
-      made.run,
-      await evaluate(judged.scenario, ended, files, made.run),
-    );
-    const unreproduced = forks[0] ? await unreproducedCaveats(files, manifest, forks[0].at) : [];
-    evaluation.checks.push(...[...skipped.keys()].map(leftOutCheck));
-    const caveats = [...unreproduced, ...lived.caveats];
-    const outcome = outcomeOf(made, 'embedded', evaluation, { ...lived, caveats, wallMs: Date.now() - startedMs });
-    await files.finish(made.run, outcome as never);
-    await index.finish();
-    const masked = redaction.mask(outcome);
-    (options.json === true ? context.err : context.out)(`${outcomeLines(printer.withoutShown(masked)).join('\n')}\n`);
-    return masked;
-  } catch (error) {
-    if (run !== undefined && error === refusal) await removeRun(paths, files, run);
-    throw run === undefined ? error : await discardIfDiskFull(files, run, error);
-  } finally {
-    await files.close();
-  }
+  { json }: BranchOptions,
+): BranchObserver & { ended(outcome: Outcome): void } {
+  let steps: StepPrinter;
+  return {
+    ...askingAtTerminal,
+    began(stepCount) {
+      steps = stepPrinter(context, stepCount, json);
+    },
+    result: (result) => steps.result(result),
+    ended: (outcome) =>
+      (json === true ? context.err : context.out)(`${outcomeLines(steps.withoutShown(outcome)).join('\n')}\n`),
+  };
 }
-
-async function refusedChecks(
-  { paths, notice }: CommandContext,
-  { manifest }: ReplayPlan,
-  options: TrustOptions,
-): Promise<ReadonlyMap<string, string>> {
-  const files = untrustedChecks(paths, manifest);
-  if (files.size === 0 || (await isTrusted(checksText(manifest.run, files), options))) return new Map();
-  notice(`${checksText(manifest.run, files)} are left out; --trust runs them on this machine with your rights`);
-  return files;
-}
-
-const leftOutCheck = (file: string): CheckOutcome => ({
-  name: `the checks in ${file}`,
-  held: false,
-  kind: 'always',
-  detail: 'they were left out',
-  undecided: { reason: 'their code came with the run', remedy: 'add --trust if you trust the sender' },
-});

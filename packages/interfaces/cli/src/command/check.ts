@@ -3,9 +3,8 @@
 import { UserError } from '@netreel/errors';
 import { presentFolders, unusedEntries } from '@netreel/share';
 import { combinationsOf, schemaText } from '@netreel/scenario';
+import { checkRelativeMeasures, openFile } from '@netreel/requests';
 import type { CommandContext } from './context.js';
-import { openFile } from './file-runs.js';
-import { checkRelativeMeasures } from './relative-measures.js';
 
 export function checkCommand(context: CommandContext, files: readonly string[], options: { seed?: number }): void {
   const mistakes: UserError[] = [];

@@ -15,8 +15,8 @@ import {
 import { EXIT, UserError } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
+import { sizeText } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { sizeText } from './table.js';
 import { type LabOptions, type UpOptions, liveScenario } from './up.js';
 
 export interface PrepareOptions extends LabOptions, Partial<Pick<UpOptions, 'pace' | 'swarm' | 'maxHistory'>> {

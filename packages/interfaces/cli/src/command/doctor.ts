@@ -3,9 +3,9 @@
 import { EXIT } from '@netreel/errors';
 import { loadStoreCode } from '@netreel/images';
 import { machineFacts, realImagesObstacle } from '@netreel/lab';
+import { columns } from '@netreel/reports';
 import { isInContainer } from '../in-docker/setting.js';
 import type { CommandContext } from './context.js';
-import { columns } from './table.js';
 
 export async function doctorCommand(context: CommandContext, { json }: { readonly json?: boolean }): Promise<void> {
   const { allowedRegistries, describeEngine, engineAddress, openStoreOf } = await loadStoreCode();

@@ -1,16 +1,15 @@
 // Records the runs of a drill's cells.
 
-import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { EXIT, UserError, isDiskFull } from '@netreel/errors';
 import { type Cell, type WorkShare, type Written, failsDrill } from '@netreel/drill';
 import type { FinishedDrill } from '@netreel/project';
 import { Deadline, type SharedStarts, writeScenario } from '@netreel/trials';
+import { openRunner, tellOfFullDisk } from '@netreel/requests';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
-import { tellOfFullDisk } from './full-disk.js';
 import type { DrillCommandOptions } from './drill.js';
-import { interruption } from './submit.js';
+import { interruption } from './signals.js';
 
 /** Records the runs that `--record` asks for, within `leftMs`. A cell whose run is not recorded keeps its result. */
 export async function withRuns(
@@ -103,21 +102,10 @@ async function record(
   deadline: Deadline,
 ): Promise<Recording[]> {
   const { lab, report, scenarios, redaction } = drill;
-  const { openRunner } = await import('./runner.js');
   const timeUp = new AbortController();
   const signal = AbortSignal.any([interruption(), timeUp.signal]);
-  setMaxListeners(0, signal);
-  const runner = await openRunner(
-    context,
-    {
-      mode: 'embedded',
-      ...(on !== undefined && { on }),
-      ...(priority !== undefined && { priority }),
-      ...(wait !== undefined && { wait }),
-      ...(parallel !== undefined && { parallel: Math.max(parallel, 1) }),
-    },
-    signal,
-  );
+  const placement = { on, priority, wait, parallel: parallel === undefined ? undefined : Math.max(parallel, 1) };
+  const runner = await openRunner({ ...context, interruption: () => signal }, placement);
   const progress = new ProgressLine(context);
   const done: Recording[] = [];
   const show = (): void => progress.show(() => progressOf(done, contents));

@@ -9,19 +9,17 @@ import type { ReportRedaction } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { type LabProcess, SharedStarts, type StartedLab } from '@netreel/trials';
+import { maskedConsole, writeReport } from '@netreel/reports';
+import { type OnOptions, mustKeepSecrets, poolFor } from '@netreel/requests';
 import { drillJunit } from '../report/drill/junit.js';
 import { drillMarkdown } from '../report/drill/markdown.js';
 import { profileLines, progressWords } from '../report/drill/progress.js';
 import { explanationLines, headLines, tableLines, verdictLine } from '../report/drill/terminal.js';
-import { maskedConsole } from '../report/masked-console.js';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { withRuns } from './drill-runs.js';
-import { mustKeepSecrets } from './leaving.js';
-import { poolFor } from './pool.js';
 import { projectContext } from './project-context.js';
-import { writeReport } from './run-report.js';
-import type { OnOptions } from './submit.js';
+import { interruptible } from './signals.js';
 
 export interface DrillCommandOptions extends OnOptions {
   readonly quick?: boolean;
@@ -160,7 +158,7 @@ async function runDrill(
       signal,
       isRemote: options.on !== undefined,
       checkSecrets: (redaction) => mustKeepSecrets(redaction, options),
-      openPool: (lab) => poolFor(context, lab, options, starts),
+      openPool: (lab) => poolFor(interruptible(context), lab, options, starts),
       planned: (progressOf) => {
         line = () => progressWords(progressOf(), hasFound, timeLeftMs(options));
       },

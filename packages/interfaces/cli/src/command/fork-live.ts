@@ -5,10 +5,11 @@ import { netreelLine, findOwnLab, type LabPast, LiveService, type PreparedLab, t
   forkMoment, unreproducedCaveats, withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import { describeCaveat } from '@netreel/views';
+import { rerunIfOfOtherBuild } from '@netreel/requests';
 import type { CommandContext } from './context.js';
 import type { ForkOptions } from './fork.js';
-import { rerunIfOfOtherBuild } from './rerun.js';
 import { detach, stayUp } from './up.js';
+import { askingAtTerminal } from './trust.js';
 
 export async function forkLive(context: CommandContext, reference: string, options: ForkOptions): Promise<void> {
   const there = await findOwnLab(context.paths, context.notice);
@@ -18,7 +19,7 @@ export async function forkLive(context: CommandContext, reference: string, optio
   if (options.seed !== undefined || options.add !== undefined) {
     throw new UserError(EXIT.wrong, '--live cannot be combined with --seed or --add');
   }
-  const rerun = await rerunIfOfOtherBuild(context, reference, options);
+  const rerun = await rerunIfOfOtherBuild(context, { ...options, run: reference }, askingAtTerminal);
   const { pace = '1x', trust } = options;
   if (options.detach === true) {
     const rest = ['--at', options.at, '--live', '--pace', pace, ...(trust === true ? ['--trust'] : [])];

@@ -3,10 +3,11 @@
 import { formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { readReplayPlan, forkMoment, type JournalChoice, withRun } from '@netreel/lab';
-import { type BranchOptions, recordBranch } from './branch.js';
+import { recordBranch, rerunIfOfOtherBuild } from '@netreel/requests';
+import { type BranchOptions, branchPrinter } from './branch.js';
 import type { CommandContext } from './context.js';
 import { forkLive } from './fork-live.js';
-import { rerunIfOfOtherBuild } from './rerun.js';
+import { askingAtTerminal } from './trust.js';
 
 export interface ForkOptions extends JournalChoice, BranchOptions {
   readonly at: string;
@@ -30,13 +31,15 @@ export async function forkCommand(context: CommandContext, reference: string, op
   const { add = [], alone = false, seed } = options;
   if (seed === undefined && add.length === 0 && !alone) throw new UserError(EXIT.wrong,
     'the fork would equal the original: give --seed, --add or --alone');
-  const rerun = await rerunIfOfOtherBuild(context, reference, options);
+  const rerun = await rerunIfOfOtherBuild(context, { ...options, run: reference }, askingAtTerminal);
   const choice = rerun === undefined ? options : { trust: options.trust };
   await withRun(context.paths, choice, rerun ?? reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
     const at = await forkMoment(journal, plan, options.at);
-    const outcome = await recordBranch(context, plan, options,
+    const printer = branchPrinter(context, options);
+    const outcome = await recordBranch(context, plan, options, printer,
       { from: run, at, add, alone, ...(seed === undefined ? {} : { seed }) });
+    printer.ended(outcome);
     (options.json === true ? context.err : context.out)(`forked   from ${run} at ${formatTime(at)}\n`);
     if (options.json === true) context.out(`${JSON.stringify(outcome)}\n`);
     context.exit(outcome.verdict === 'held' ? EXIT.held : EXIT.failed);

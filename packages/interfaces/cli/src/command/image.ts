@@ -2,8 +2,8 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { loadStoreCode } from '@netreel/images';
+import { columns, sizeText } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { columns, sizeText } from './table.js';
 
 export async function loadCommand(
   context: CommandContext,

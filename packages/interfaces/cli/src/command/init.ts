@@ -22,12 +22,12 @@ import {
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
 import { SCENARIO_FILE } from '@netreel/project';
+import { columns } from '@netreel/reports';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import type { DrillCommandOptions } from './drill.js';
 import { interactionOf, offerOf } from './init-interaction.js';
 import { projectContext } from './project-context.js';
-import { columns } from './table.js';
 
 export interface InitOptions {
   readonly drill?: boolean;

@@ -8,11 +8,11 @@ import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, typ
 import { scenarioOf, storedSource } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
 import { localPool, threadPool } from '@netreel/trials';
+import { checksText, rerunIfOfOtherBuild } from '@netreel/requests';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
-import { rerunIfOfOtherBuild } from './rerun.js';
-import { type TrustOptions, checksText, mustTrust } from './trust.js';
+import { type TrustOptions, askingAtTerminal, mustTrust } from './trust.js';
 
 export interface LikelyOptions extends JournalChoice, TrustOptions {
   readonly moments: number;
@@ -37,7 +37,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const untrusted = untrustedChecks(context.paths, manifest);
     if (untrusted.size > 0) mustTrust(checksText(run, untrusted), options);
   });
-  const rerun = await rerunIfOfOtherBuild(context, reference, options);
+  const rerun = await rerunIfOfOtherBuild(context, { ...options, run: reference }, askingAtTerminal);
   await estimate(context, rerun ?? reference, rerun === undefined ? options : { trust: options.trust }, options);
 }
 

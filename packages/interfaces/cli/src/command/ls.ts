@@ -3,8 +3,8 @@
 import { formatTime } from '@netreel/sim';
 import { findLocalLab, isOutcome, labsUp, netreelLine, type JournalChoice, withJournal } from '@netreel/lab';
 import { type RunListing, listingOf } from '@netreel/run-store';
+import { columns } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { columns } from './table.js';
 
 export async function listCommand(context: CommandContext,
   options: JournalChoice & { readonly json?: boolean; readonly store?: string }): Promise<void> {

@@ -3,12 +3,9 @@
 import { EXIT, UserError, mustBeWritable } from '@netreel/errors';
 import { type JournalChoice, type Outcome, isOutcome, measureLater, withRun } from '@netreel/lab';
 import { verdictOfChecks } from '@netreel/views';
-import { caveatLines } from '../report/caveats.js';
-import { measureLines } from '../report/measure-lines.js';
-import { failureLines } from '../report/outcome.js';
-import { reasonsOf } from '../report/sweep/results.js';
+import { caveatLines, failureLines, measureLines, writeCsv } from '@netreel/reports';
+import { reasonsOf } from '@netreel/requests';
 import type { CommandContext } from './context.js';
-import { writeCsv } from './run-report.js';
 
 export async function measureCommand(
   context: CommandContext,

@@ -17,8 +17,8 @@ import {
 import { EXIT, UserError } from '@netreel/errors';
 import { type RunEntry, RunStore, expiredRuns } from '@netreel/run-store';
 import type { Journal } from '@netreel/runtime';
+import { columns, sizeText } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { columns, sizeText } from './table.js';
 
 export interface RemoveOptions {
   readonly store?: string;

@@ -31,6 +31,7 @@ import {
   residentsOf,
   surprisesIn,
 } from '@netreel/reach';
+import { columns } from '@netreel/reports';
 import { ageCaveats, learnMoreLine } from '../report/clone-notes.js';
 import { exposureText } from '../report/exposure.js';
 import { noteLines, triedText } from '../report/tried.js';
@@ -38,7 +39,6 @@ import { deadRulesText, surpriseText } from '../report/trace.js';
 import { type AskOptions, type Cloned, cloneAsked } from './asked-lab.js';
 import type { CommandContext } from './context.js';
 import { namesServers } from './servers.js';
-import { columns } from './table.js';
 
 export interface ReachOptions extends AskOptions {
   readonly from?: readonly string[];

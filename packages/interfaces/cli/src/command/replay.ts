@@ -8,11 +8,11 @@ import { QUIET_KINDS, RECORD_KINDS, Timeline, type TimelineLine } from '@netreel
 import { EXIT, UserError } from '@netreel/errors';
 import { CHANGE_KIND, type JournalChoice, followRecords, isLive, mustBeNode, mustHaveReached, openRun,
   recordsInOrder, replayedOf, spanOf, storeLiveRuns, withRun } from '@netreel/lab';
+import { visible } from '@netreel/text';
 import { paint } from '../report/paint.js';
 import { timeOfDay } from '../report/time-of-day.js';
 import { Roots } from '../story/roots.js';
 import { learnSecrets } from '../report/learn-secrets.js';
-import { visible } from '../report/visible.js';
 import type { CommandContext } from './context.js';
 
 export interface ReplayOptions extends JournalChoice {

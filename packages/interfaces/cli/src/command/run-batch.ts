@@ -1,72 +1,80 @@
-// netreel run with many scenarios: one line for each as it ends, then a summary.
+// netreel run with many runs. A batch prints each as it ends, and a sweep ends in a table of its points.
 
-import { mkdirSync } from 'node:fs';
-import { UserError } from '@netreel/errors';
-import { sharing } from '@netreel/share';
-import { caveatLines } from '../report/caveats.js';
-import { measureLines } from '../report/measure-lines.js';
-import { computingLines, failureLines, markOf } from '../report/outcome.js';
-import { type Entry, executeRuns, labelOf, orUserError, runsOf } from './batch.js';
-import { summarize } from './batch-summary.js';
+import {
+  type BatchObserver,
+  type Entry,
+  type FileRuns,
+  type RequestContext,
+  type RunRequest,
+  type Tally,
+  runBatch,
+  runSweep,
+} from '@netreel/requests';
+import { batchConclusion, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
+import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
-import { openFile } from './file-runs.js';
-import { FileSweep } from './file-sweep.js';
-import { limitLine } from './limit-search.js';
-import type { RunOptions } from './run.js';
-import { prepareReports } from './run-report.js';
-import { scenarioFiles } from './scenario-files.js';
+import { interruptible } from './signals.js';
 
-export async function runBatch(context: CommandContext, names: readonly string[], options: RunOptions): Promise<void> {
-  const startedMs = Date.now();
-  const files = scenarioFiles(names, options.exclude);
-  if (options.html !== undefined) mkdirSync(options.html, { recursive: true });
-  prepareReports(options);
-  const sweeps = new Map<string, FileSweep>();
-  const runs = files.flatMap((file) => {
-    const read = orUserError(() => {
-      const opened = openFile(file, sharing(context), options);
-      const listed = runsOf(context, opened, options);
-      sweeps.set(file, new FileSweep(context, opened, options));
-      return listed;
-    });
-    return read instanceof UserError ? [{ file, read }] : read;
-  });
-  const write = options.json === true ? context.err : context.out;
+export async function printBatch(
+  context: CommandContext,
+  names: readonly string[],
+  request: RunRequest,
+  isJson: boolean,
+): Promise<void> {
+  const printer = new BatchPrinter(context, isJson);
   const printed = new Set<Entry['ended']>();
-  await executeRuns(context, runs, options, {
-    noun: 'scenarios',
-    plots: (options.html ?? options.svg) === undefined ? undefined : 'pages',
-    print: (entry) => {
+  await runBatch(printer.beside, names, request, {
+    ...printer.observer('scenarios', batchConclusion, batchJson),
+    ran(entry) {
       // An interruption or an outage ends all remaining files with one error.
-      if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
+      if (!printed.has(entry.ended)) printer.print(entryText(entry));
       printed.add(entry.ended);
     },
-    further: (entries) => [...sweeps.values()].flatMap((sweep) => sweep.furtherRuns(entries)),
-    report: async (ended) => {
-      const entries = [...new Set(files)].flatMap(
-        (file) => sweeps.get(file)?.reported(ended) ?? ended.filter((each) => each.file === file),
-      );
-      const limits = [...sweeps].flatMap(([file, sweep]) => sweep.limits(ended).map((limit) => ({ file, ...limit })));
-      for (const limit of limits) write(`${limitLine(limit)} in ${limit.file}\n`);
-      const status = await summarize(
-        context,
-        entries,
-        options,
-        Date.now() - startedMs,
-        limits.length > 0 ? { limits } : {},
-      );
-      for (const { writeOwnReports } of entries) await writeOwnReports?.(status);
-    },
-  });
+  }).finally(() => printer.line.end());
 }
 
-function entryLines({ ended, reproduce = '', ...run }: Entry): string[] {
-  if (ended instanceof UserError) return [`! ${labelOf(run)}`, ...ended.message.split('\n')];
-  const { outcome, worker } = ended;
-  const head = `${labelOf(run)}  ${(outcome.wallMs / 1000).toFixed(1)} s${worker === undefined ? '' : ` on ${worker}`}`;
-  const details = [...measureLines(outcome.measures), ...caveatLines(outcome.caveats), ...computingLines(outcome)];
-  const mark = markOf(outcome.verdict === 'held');
-  return mark === '✓'
-    ? [`✓ ${head}`, ...details]
-    : [`${mark} ${head}`, ...details, ...failureLines(outcome), `again    ${reproduce}`, `run      ${outcome.run}`];
+export async function printSweep(
+  context: CommandContext,
+  opened: FileRuns,
+  request: RunRequest,
+  isJson: boolean,
+): Promise<void> {
+  const printer = new BatchPrinter(context, isJson);
+  const observer = printer.observer('runs', sweepConclusion, sweepJson);
+  await runSweep(printer.beside, opened, request, observer).finally(() => printer.line.end());
+}
+
+class BatchPrinter {
+  readonly line: ProgressLine;
+  /** Its notices stand above the progress line. */
+  readonly beside: RequestContext;
+
+  constructor(
+    private readonly context: CommandContext,
+    private readonly isJson: boolean,
+  ) {
+    this.line = new ProgressLine(context);
+    this.beside = { ...interruptible(context), notice: (text) => this.line.tell(`netreel: ${text}`) };
+  }
+
+  /** `noun` is what the progress line counts. */
+  observer<Result extends Tally>(
+    noun: string,
+    conclusionOf: (result: Result) => string,
+    jsonOf: (result: Result) => object,
+  ): BatchObserver<Result> {
+    return {
+      progress: (done, total) => this.line.show(() => `${bar(done / total)} ${done}/${total} ${noun}`),
+      ended: (result) => {
+        this.print(conclusionOf(result));
+        if (this.isJson) this.context.out(`${JSON.stringify(jsonOf(result))}\n`);
+        this.context.exit(result.status);
+      },
+    };
+  }
+
+  print(text: string): void {
+    this.line.end();
+    (this.isJson ? this.context.err : this.context.out)(`${text}\n`);
+  }
 }

@@ -1,63 +1,49 @@
 // netreel run FILE: runs a scenario, records it and evaluates its checks. Several files make a batch.
 
 import { statSync } from 'node:fs';
-import type { EngineVersion } from '@netreel/sim';
-import type { Scenario, StepResult } from '@netreel/world';
-import { mustBeWritable, EXIT, UserError } from '@netreel/errors';
-import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
-import { ReportRedaction, missedFolders, sharing, unusedEntries } from '@netreel/share';
-import type { RunResult } from '@netreel/queue';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Variables } from '@netreel/scenario';
-import { runJunit } from '../report/run-junit.js';
-import { outcomeLines } from '../report/outcome.js';
-import {
-  type WorkloadRequests, maskedResult, plottedResult, requestsOf, stepCountOf, stepPrinter,
-} from '../report/steps.js';
-import { rowOfOutcome } from '../report/sweep/results.js';
+import { sharing } from '@netreel/share';
+import { type FileRuns, type RunRequest, openFile, runFile, stepCountOf } from '@netreel/requests';
+import { type RunReportFiles, outcomeLines, resultJson, runReports } from '@netreel/reports';
+import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
-import { openFile } from './file-runs.js';
-import { checkRelativeMeasures } from './relative-measures.js';
-import { mustKeepSecrets } from './leaving.js';
-import {
-  prepareReports, reported, reproduceLine, resultJson, runPage, writeCsv, writePlots, writeReport,
-} from './run-report.js';
-import type { OnOptions } from './submit.js';
+import { interruptible } from './signals.js';
 
-export interface RunOptions extends OnOptions {
-  readonly mode: 'embedded' | 'processes';
-  /** In bytes. */
-  readonly maxHistory?: number;
-  readonly seed?: number;
-  readonly engine?: EngineVersion;
-  readonly images?: readonly string[];
+export interface RunOptions extends Omit<RunRequest, 'vars' | 'sweep' | 'reports'>, RunReportFiles {
   readonly var?: Variables;
+  /** Each is `NAME=VALUES`. */
   readonly sweep?: readonly string[];
-  readonly csv?: string;
-  readonly seriesCsv?: string;
-  readonly requestsCsv?: string;
-  /** A folder. */
-  readonly svg?: string;
   readonly json?: boolean;
-  /** Every caveat makes a run fail. */
-  readonly strict?: boolean;
-  /** A file; for a batch, a folder. */
-  readonly html?: string;
-  readonly junit?: string;
-  readonly parallel?: number;
-  readonly exclude?: readonly string[];
-  readonly store?: string;
-  readonly fetch?: boolean;
 }
 
-export async function runCommand(context: CommandContext, names: readonly string[],
-  options: RunOptions): Promise<void> {
-  if (options.maxHistory !== undefined && options.mode !== 'processes') {
-    throw new UserError(EXIT.wrong, '--max-history needs --mode processes');
+export async function runCommand(
+  context: CommandContext,
+  names: readonly string[],
+  options: RunOptions,
+): Promise<void> {
+  const { json = false } = options;
+  const sweep = parseSweep(options.sweep ?? []);
+  const request = { ...options, vars: options.var, sweep, reports: runReports(context, options) };
+  if (names.length > 1 || options.exclude !== undefined || namesMany(names[0]!)) {
+    return (await import('./run-batch.js')).printBatch(context, names, request, json);
   }
-  if (names.length === 1 && options.exclude === undefined && !namesMany(names[0]!)) {
-    return runOne(context, names[0]!, options);
+  const opened = openFile(names[0]!, sharing(context), request);
+  if (opened.sweep.size > 0) return (await import('./run-batch.js')).printSweep(context, opened, request, json);
+  return printRun(context, opened, request, json);
+}
+
+function parseSweep(texts: readonly string[]): RunRequest['sweep'] {
+  const sweep = new Map<string, string | readonly string[]>();
+  for (const text of texts) {
+    const [, name, list = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
+    if (name === undefined) throw new UserError(EXIT.wrong, '--sweep: expected NAME=A,B');
+    if (sweep.has(name)) {
+      throw new UserError(EXIT.wrong, `--sweep: give all values of ${name} at once, as in ${name}=A,B`);
+    }
+    sweep.set(name, list.includes(',') ? list.split(',').map((each) => each.trim()) : list);
   }
-  return (await import('./run-batch.js')).runBatch(context, names, options);
+  return Object.fromEntries(sweep);
 }
 
 /** A folder, or a pattern that the shell did not expand. */
@@ -69,60 +55,19 @@ function namesMany(name: string): boolean {
   }
 }
 
-async function runOne(context: CommandContext, file: string, options: RunOptions): Promise<void> {
-  const share = sharing(context);
-  const opened = openFile(file, share, options);
-  prepareReports(options);
-  if (options.html !== undefined) mustBeWritable(options.html);
-  if (opened.sweep.size > 0) return (await import('./run-sweep.js')).runSweep(context, opened, options);
-  const { scenario, text } = opened.first;
-  [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
-  checkRelativeMeasures(opened, Object.keys(options.var ?? {})).forEach(context.notice);
-  const redaction = new ReportRedaction(scenario);
-  mustKeepSecrets(redaction, options);
+async function printRun(context: CommandContext, opened: FileRuns, request: RunRequest, json: boolean): Promise<void> {
   // With --json, standard output holds only the object.
-  const write = options.json === true ? context.err : context.out;
-  const steps = stepPrinter(context, stepCountOf(scenario), options.json);
-  const results: StepResult[] = [];
-  const requests: WorkloadRequests[] = [];
-  const ran = reported(await execute(context, scenario, text, options, {
+  const write = json ? context.err : context.out;
+  const steps = stepPrinter(context, stepCountOf(opened.first.scenario), json);
+  await runFile(interruptible(context), opened, request, {
     ...steps,
-    notice: redaction.before(steps.notice),
-    result: (raw) => {
-      const result = ((options.html ?? options.svg) === undefined ? maskedResult : plottedResult)(raw, redaction);
-      results.push(result);
-      if (options.requestsCsv !== undefined) requests.push(...requestsOf(raw, redaction));
-      steps.result(result);
-    } }).catch(redaction.rethrow), options, redaction);
-  // Steps may have fetched images that are newer than the lab.
-  share.chooseDate?.({ lab: scenario.lab, text, mayAdvance: false, projectImages: [] });
-  const { outcome, worker, store } = ran;
-  const reproduce = reproduceLine(file, outcome, options, redaction);
-  write(`${outcomeLines(steps.withoutShown(outcome), reproduce).join('\n')}\n`);
-  if (worker !== undefined) write(`worker   ${worker}\n`);
-  if (store !== undefined) write(`store    ${store}\n`);
-  if (options.json === true) context.out(`${JSON.stringify(resultJson(ran))}\n`);
-  const status = outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
-  context.exit(status);
-  await writeReport(context, status, options.junit, () => runJunit([{ name: scenario.name, outcome, reproduce }]));
-  await writeCsv(context, status, options, () => [{ ...rowOfOutcome(outcome), requests }]);
-  await writePlots(context, status, options.svg,
-    async () => (await import('../report/run-plots.js')).runPlots(results, outcome));
-  await writeReport(context, status, options.html,
-    () => runPage(context, { ...scenario, outcome, results, reproduce }, redaction));
-}
-
-async function execute(context: CommandContext, scenario: Scenario, text: string, options: RunOptions,
-  observer: RunObserver): Promise<RunResult> {
-  const { mode, maxHistory: historyBytesMax } = options;
-  if (options.on === undefined && options.store === undefined) {
-    const record = mode === 'embedded' ? runAndRecord : conductAndRecord;
-    return { outcome: await record({ ...context, historyBytesMax }, scenario, text, observer) };
-  }
-  const runner = await (await import('./runner.js')).openRunner(context, options);
-  const { name, lab } = scenario;
-  return runner.run({ kind: 'run', name, lab, text, mode, steps: true, historyBytesMax }, (progress) => {
-    if (progress.type === 'step') observer.result(progress.result);
-    else if (progress.type === 'notice') observer.notice(progress.text);
-  }).finally(() => runner.close());
+    ended({ ended, reproduce, status }) {
+      const { outcome, worker, store } = ended;
+      write(`${outcomeLines(steps.withoutShown(outcome), reproduce).join('\n')}\n`);
+      if (worker !== undefined) write(`worker   ${worker}\n`);
+      if (store !== undefined) write(`store    ${store}\n`);
+      if (json) context.out(`${JSON.stringify(resultJson(ended))}\n`);
+      context.exit(status);
+    },
+  });
 }

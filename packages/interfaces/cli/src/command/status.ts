@@ -16,8 +16,8 @@ import {
 } from '@netreel/lab';
 import { natsAddress, redisAddress, redisFreeBytes } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
+import { columns, sizeText } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { columns, sizeText } from './table.js';
 
 interface DiskUse {
   readonly home: string;

@@ -5,9 +5,10 @@ import { join, relative } from 'node:path';
 import { netreelLine, runEmbedded, conductAndRecord, runAndRecord } from '@netreel/lab';
 import { EXIT } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
+import { outcomeLines } from '@netreel/reports';
+import { stepCountOf } from '@netreel/requests';
 import { GROUPS } from '../program/traits.js';
-import { outcomeLines } from '../report/outcome.js';
-import { stepCountOf, stepPrinter } from '../report/steps.js';
+import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { traceCommand } from './trace.js';
 

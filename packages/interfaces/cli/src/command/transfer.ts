@@ -12,9 +12,9 @@ import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFi
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
   type Outcome, isOfThisBuild, keepBuild, keptBuildOf, openRun, withPayloads, withRun, bareCopy, redactionOf, refusalOf,
   unmarkOwnRun, untrustedChecks, wholeCopy } from '@netreel/lab';
+import { type SecretOptions, refusalToPassOn } from '@netreel/requests';
 import type { CommandContext } from './context.js';
 import { exportElle } from './export-elle.js';
-import { type SecretOptions, refusalToPassOn } from './leaving.js';
 import { exitingOnSignals } from './signals.js';
 
 /** Which form a run is written out in; exactly one is given. */

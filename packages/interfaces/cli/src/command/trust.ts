@@ -1,7 +1,7 @@
 // The consent that code from a recording of elsewhere needs before it runs.
 
 import { type TrustOptions, UntrustedError } from '@netreel/lab';
-import { visible } from '../report/visible.js';
+import { visible } from '@netreel/text';
 import { type Terminal, ask, hasTerminal } from './question.js';
 
 export type { TrustOptions };
@@ -16,6 +16,9 @@ export async function isTrusted(code: string, { trust }: TrustOptions, streams: 
   return /^y(es)?$/i.test(answer ?? '');
 }
 
+/** For an observer of a branch. */
+export const askingAtTerminal = { isTrusted: (code: string): Promise<boolean> => isTrusted(code, {}) };
+
 /** For a command that cannot go on without that code. At a terminal, {@link askAfter} follows. */
 export function mustTrust(code: string, { trust }: TrustOptions): void {
   if (trust !== true) throw new UntrustedError(code);
@@ -25,10 +28,4 @@ export function mustTrust(code: string, { trust }: TrustOptions): void {
 export async function askAfter(error: unknown, streams: Terminal = process): Promise<void> {
   const untrusted = [error, (error as Error | undefined)?.cause].find((each) => each instanceof UntrustedError);
   if (untrusted === undefined || !(await isTrusted(untrusted.code, {}, streams))) throw error;
-}
-
-/** The sender chose the names of these files, so they are quoted. */
-export function checksText(run: string, files: ReadonlyMap<string, string>): string {
-  const names = [...files.keys()].map((file) => JSON.stringify(file)).join(', ');
-  return `the checks in ${names}, which came with ${run} and were never run here,`;
 }

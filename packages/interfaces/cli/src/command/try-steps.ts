@@ -15,12 +15,13 @@ import { listOf, reachChanges, residentsOf, sshWarnings, swarmWarnings } from '@
 import { type LabSpec, NEVER } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
 import { stringify } from 'yaml';
+import { recordBranch } from '@netreel/requests';
 import { ageCaveats } from '../report/clone-notes.js';
 import type { Tried } from '../report/tried.js';
 import type { AskOptions } from './asked-lab.js';
-import { recordBranch } from './branch.js';
 import type { CommandContext } from './context.js';
 import { namesServers } from './servers.js';
+import { askingAtTerminal } from './trust.js';
 
 /** For containers that the steps have restarted. */
 const SETTLE = 'wait: 5s';
@@ -46,10 +47,12 @@ export function trySteps(
     const failures: string[] = [];
     const printed: string[] = [];
     const { run: after } = await recordBranch(
-      { ...context, out: () => {}, err: () => {} },
+      context,
       plan,
+      {},
       {
-        onResult: ({ startedAt, step, complaints, stdout, stderr, ...result }) => {
+        ...askingAtTerminal,
+        result: ({ startedAt, step, complaints, stdout, stderr, ...result }) => {
           if (startedAt < at) return;
           const output = `${stdout}${stderr}`.trim();
           const head = step.title === '' ? '' : `${step.title}: `;

@@ -8,10 +8,10 @@ import { checkName } from '@netreel/runtime';
 import type { Scenario } from '@netreel/world';
 import { privateCredentials } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
+import { mustKeepSecrets, submitOptions } from '@netreel/requests';
+import { columns } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { mustKeepSecrets } from './leaving.js';
-import { interruption, submitOptions } from './submit.js';
-import { columns } from './table.js';
+import { interruption } from './signals.js';
 import type { UpOptions } from './up.js';
 
 const DEFAULT_LIFETIME_MS = 3_600_000;

@@ -11,8 +11,8 @@ import { type PinnedImages, loadStoreCode } from '@netreel/images';
 import { defaultEngine, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
 import { type EngineVersion, engineOfApi } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
+import type { OnOptions } from '@netreel/requests';
 import type { CommandContext } from './context.js';
-import type { OnOptions } from './submit.js';
 
 export interface UpOptions extends OnOptions {
   /** With `on`: the lab's lifetime in milliseconds. */

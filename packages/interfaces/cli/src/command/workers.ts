@@ -1,8 +1,8 @@
 // netreel workers: the workers of a queue, and how busy they are.
 
 import { buildName, listWorkers, openLink, refusalOf } from '@netreel/queue';
+import { columns } from '@netreel/reports';
 import type { CommandContext } from './context.js';
-import { columns } from './table.js';
 
 export async function workersCommand(
   { out }: CommandContext,

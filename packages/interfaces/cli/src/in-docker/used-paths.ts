@@ -15,10 +15,10 @@ import {
   summariseProject,
 } from '@netreel/scenario';
 import { ignoreFilesOf } from '@netreel/share';
+import { scenarioFiles } from '@netreel/requests';
 import type { CommandContext } from '../command/context.js';
 import type { InitOptions } from '../command/init.js';
 import type { RunOptions } from '../command/run.js';
-import { scenarioFiles } from '../command/scenario-files.js';
 import type { UsedPaths } from './mounts.js';
 
 /** Every other option that takes a `<file>` or a `<folder>` writes it. */

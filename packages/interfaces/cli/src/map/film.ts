@@ -3,8 +3,7 @@
 
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { type ItemChange, type MapChange, type MapItem, sitePlaceOf } from '@netreel/views';
-import { escaped } from '../report/markup.js';
-import { htmlPage } from '../report/page.js';
+import { escaped, htmlPage } from '@netreel/reports';
 import { FILM_SCRIPT } from './film-script.js';
 import { FILM_STATE } from './film-state.js';
 import { FILM_STYLE } from './film-style.js';

@@ -1,8 +1,7 @@
 // Options that name a file to write. Before a command begins, each is checked against what it would replace.
 
 import { type Command, Option } from 'commander';
-import { EXIT, UserError, fileIdentity, mustBeReplaceable } from '@netreel/errors';
-import { OUTPUT_KINDS, type OutputName } from '../report/output-kinds.js';
+import { type OutputName, mustReplaceOnlyTheirKind } from '@netreel/reports';
 
 const declared = new WeakMap<Option, OutputName>();
 
@@ -14,7 +13,6 @@ export function output(flags: string, description: string, kind: OutputName): Op
 
 export const isOutput = (option: Option): boolean => declared.has(option);
 
-/** Refuses an output that would replace an input, another output, or a file of another kind. */
 export function checkOutputs(command: Command): void {
   const valuesOf = (option: Option): string[] =>
     [(command.getOptionValue(option.attributeName()) as string | string[] | undefined) ?? []].flat();
@@ -26,16 +24,8 @@ export function checkOutputs(command: Command): void {
     ),
     ...command.options.filter((option) => !isOutput(option) && /file\W*>$/.test(option.flags)).flatMap(valuesOf),
   ];
-  const users = new Map(inputs.map((path) => [fileIdentity(path), 'the command reads']));
-  for (const option of outputs) {
-    const path = valuesOf(option)[0]!;
-    const identity = fileIdentity(path);
-    if (identity === undefined) continue;
-    const user = users.get(identity);
-    if (user !== undefined) {
-      throw new UserError(EXIT.wrong, `${option.long!} would replace ${path}, which ${user}; name another file`);
-    }
-    users.set(identity, `${option.long!} writes`);
-    mustBeReplaceable(path, OUTPUT_KINDS[declared.get(option)!], option.long!);
-  }
+  mustReplaceOnlyTheirKind(
+    outputs.map((option) => ({ option: option.long!, path: valuesOf(option)[0]!, kind: declared.get(option)! })),
+    inputs,
+  );
 }

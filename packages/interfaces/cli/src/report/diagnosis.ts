@@ -3,7 +3,7 @@
 import type { Observed } from '@netreel/lab';
 import { type DiagnosedConnection, type Diagnosis, type Finding, isClone, listOf } from '@netreel/reach';
 import type { LabSpec } from '@netreel/sim';
-import { columns } from '../command/table.js';
+import { columns } from '@netreel/reports';
 import { learnMoreLine } from './clone-notes.js';
 import { timeOfDay } from './time-of-day.js';
 import { type Row, fixRows, signRows, withRows, wordRows } from './trace.js';

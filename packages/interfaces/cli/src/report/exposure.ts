@@ -1,7 +1,7 @@
 // The ports that other machines reach, as text, with those that the internet reaches first.
 
 import { type ReachCell, type ReachMatrix, isExposed, portLabel } from '@netreel/reach';
-import { columns } from '../command/table.js';
+import { columns } from '@netreel/reports';
 
 const portOf = ({ to, port, protocol }: ReachCell): string => `${to} ${port}/${protocol}`;
 

@@ -2,8 +2,8 @@
 // where it repeats neither an unchanged line nor what it has said of a busy service.
 
 import { setBusyProgramListener } from '@netreel/lab';
+import { visible } from '@netreel/text';
 import type { CommandContext } from '../command/context.js';
-import { visible } from './visible.js';
 
 const BAR = 24;
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];

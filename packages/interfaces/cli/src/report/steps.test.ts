@@ -1,8 +1,9 @@
 // What a step shows of its command's output.
 
 import type { StepResult } from '@netreel/world';
+import { complaintsBeside } from '@netreel/reports';
 import { TestHome } from '../testing.js';
-import { complaintsBeside, stepPrinter } from './steps.js';
+import { stepPrinter } from './steps.js';
 
 const home = new TestHome('steps');
 afterAll(() => home.close());

@@ -1,18 +1,15 @@
 // What each step showed, as it happens: its title, the command, what came out, whether it was as expected.
 
-import { describeFault } from '@netreel/host';
-import type { ReportRedaction } from '@netreel/share';
-import { formatTime, writeDuration } from '@netreel/sim';
-import { CHECK_MARKS, type CheckState, type WorkloadSeries, readableLoad, requestLog, stateOf,
-  workloadSeries } from '@netreel/views';
-import { type Scenario, type StepResult, isProgressLine } from '@netreel/world';
-import { type Outcome, type RunObserver, commandLines, skipText } from '@netreel/lab';
+import { formatTime } from '@netreel/sim';
+import { CHECK_MARKS, type CheckState, stateOf } from '@netreel/views';
+import { type StepResult, isProgressLine } from '@netreel/world';
+import { type Outcome, type RunObserver, skipText } from '@netreel/lab';
+import { visible } from '@netreel/text';
+import { EXIT_COMPLAINT, complaintsBeside, headline } from '@netreel/reports';
+import { outputOf } from '@netreel/requests';
 import type { CommandContext } from '../command/context.js';
 import { type Style, paint } from './paint.js';
 import { ProgressLine } from './progress.js';
-import { visible } from './visible.js';
-
-const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
 
 const STYLES: Readonly<Record<CheckState, Style>> =
   { passed: 'green', failed: 'red', undecided: 'yellow', skipped: 'yellow' };
@@ -25,13 +22,6 @@ export interface StepPrinter extends RunObserver {
   /** The outcome for the summary below the steps, without the errors that those have shown. */
   withoutShown(outcome: Outcome): Outcome;
 }
-
-/** The complaint about an exit status, and the line of standard error that it quotes. */
-const EXIT_COMPLAINT = /^(exit \d+ expected, was -?\d+)(?:: (.*?)…?)?$/s;
-/** The complaint about an output, and that output as a JSON string. */
-const OUTPUT_COMPLAINT = /^(std\w+ should match .*), was "(.*?)(?:\\n)?"$/s;
-
-export const stepCountOf = ({ steps, meanwhile = [] }: Scenario): number => steps.length + meanwhile.length;
 
 /** Prints to standard output, or with `isJson` to standard error. `steps`: how many there are in all. */
 export function stepPrinter(context: CommandContext, steps: number, isJson = false): StepPrinter {
@@ -72,81 +62,6 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
     simulated: () => progress.end(),
     notice: (text) => write(`${styled('yellow', `! ${text}`)}\n`),
   };
-}
-
-/** The step's complaints, without their quotations of what `output` shows. */
-export function complaintsBeside(output: string, { complaints }: StepResult): string[] {
-  return complaints.map((complaint) => {
-    const [, status, error = ''] = EXIT_COMPLAINT.exec(complaint) ?? [];
-    if (status !== undefined) return output.includes(error.trim()) ? status : complaint;
-    const [, wish, quoted = ''] = OUTPUT_COMPLAINT.exec(complaint) ?? [];
-    return wish !== undefined && quoted !== '' && JSON.stringify(output).includes(quoted) ? wish : complaint;
-  });
-}
-
-/** What was done, in one line. */
-export function headline(result: StepResult): string {
-  const { step } = result;
-  switch (step.kind) {
-    case 'command':
-      // The command of a workload with operations, several requests or a distribution holds its whole plan.
-      if (step.workload !== undefined && (step.workload.check !== undefined || PLAN_OPTION.test(step.command))) {
-        return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
-      }
-      if (step.label !== undefined) return step.label;
-      return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;
-    case 'fault':
-      if (step.isSkipped) return 'fault: left out, as its whole time lay in a quiet period';
-      if (step.leader !== undefined && step.rules.length === 0) {
-        const { group, member } = step.leader;
-        const why = member === undefined ? `no leader of ${group} was found` : `the leader ${member} is on both sides`;
-        return `fault: no effect, as ${why}`;
-      }
-      return `fault${step.leader ? ` on ${step.leader.member}, the leader of ${step.leader.group}` : ''}: ${
-        step.rules.map(describeFault).join('; ')}${
-        step.forNs === undefined ? '' : `, for ${writeDuration(step.forNs)}`}`;
-    case 'lift': return `lift: ${step.ids.join(', ')}`;
-    case 'seed': return `seed: ${step.seed}`;
-    case 'wait': return `wait: ${writeDuration(step.ns)}`;
-    case 'gather': return 'all of them ended';
-    case 'phase': return `phase: ${step.name}`;
-    case 'check': return `check: ${step.checks.map((check) => check.name).join(', ')}`;
-  }
-}
-
-/** A workload's record is put into words first, as a mask could make it unreadable. */
-export function maskedResult(result: StepResult, redaction: ReportRedaction): StepResult {
-  return redaction.mask({ ...result, stdout: outputOf(result), stderr: '' });
-}
-
-export interface PlottedResult extends StepResult {
-  readonly series?: WorkloadSeries | undefined;
-}
-
-/** The masked result for a page, with the numbers of a workload's plots. */
-export function plottedResult(result: StepResult, redaction: ReportRedaction): PlottedResult {
-  const workload = result.step.kind === 'command' ? result.step.workload : undefined;
-  const series = workload && workloadSeries(redaction.mask(workload.name), result.stdout);
-  return { ...maskedResult(result, redaction), series };
-}
-
-export interface WorkloadRequests {
-  readonly workload: string;
-  readonly log: ReturnType<typeof requestLog>;
-}
-
-/** The masked requests of a step: none unless it is a workload. One with test commands sends none. */
-export function requestsOf({ step, stdout }: StepResult, redaction: ReportRedaction): WorkloadRequests[] {
-  if (step.kind !== 'command' || step.workload === undefined || step.workload.commands) return [];
-  const log = requestLog(stdout);
-  const masked = 'missing' in log ? log : { ...log, resultNames: redaction.mask(log.resultNames) };
-  return [{ workload: redaction.mask(step.workload.name), log: masked }];
-}
-
-/** What it printed, as people read it. */
-export function outputOf({ step, stdout, stderr, commands }: StepResult): string {
-  if (commands?.timeline !== undefined) return `${commandLines({ commands }).join('\n')}\n${stderr}`;
-  return `${step.kind === 'command' && step.workload !== undefined ? readableLoad(stdout) : stdout}${stderr}`;
 }
 
 function shown(result: StepResult): string[] {

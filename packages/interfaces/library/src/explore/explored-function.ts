@@ -6,13 +6,13 @@ import { type Finding as Shrunk, SearchedScenario, withLongerWait } from '@netre
 import { shellWord } from '@netreel/text';
 import { ScenarioData, type ScenarioSource, scenarioOf, scheduleStepOf } from '@netreel/scenario';
 import { type ScheduleStep, type Trial, type WrittenStep, isCommand, timeText, writtenStep } from '@netreel/schedules';
-import { hasSetting, isClusterHost } from '@netreel/sim';
+import { type LabSpec, hasSetting, isClusterHost } from '@netreel/sim';
 import {
   type Failure,
   type Job,
   type Report,
   TrialRun,
-  type Verdict,
+  type TrialResult,
   type WorkerPool,
   faultSpanOf,
   longestWait,
@@ -21,6 +21,7 @@ import {
   waitOf,
 } from '@netreel/trials';
 import type { Scenario } from '@netreel/world';
+import type { SearchedFunction } from '@netreel/requests';
 import type { StageMaker } from '../driver.js';
 import { openLab } from '../start-lab.js';
 import { type PlannedLab, planLab } from '../options.js';
@@ -33,7 +34,7 @@ import type { Experiment, ExploreOptions, Finding } from './types.js';
 
 /** One call of the function. */
 interface Call {
-  readonly verdict: Verdict;
+  readonly verdict: TrialResult;
   readonly steps: readonly WrittenStep[];
   readonly run: string;
 }
@@ -46,7 +47,7 @@ interface Repeated {
   readonly meanwhile: readonly WrittenStep[];
 }
 
-export class ExploredFunction {
+export class ExploredFunction implements SearchedFunction {
   source!: ScenarioSource;
   written!: SearchedScenario;
   readonly pool: WorkerPool = poolOf({
@@ -65,6 +66,10 @@ export class ExploredFunction {
     private readonly planned: PlannedLab,
     private readonly callerFile: string,
   ) {}
+
+  get lab(): LabSpec {
+    return this.planned.lab;
+  }
 
   /** Calls the function once, without faults. What it throws then is thrown here. */
   static async of(experiment: Experiment, options: ExploreOptions, callerFile: string): Promise<ExploredFunction> {
@@ -163,7 +168,7 @@ export class ExploredFunction {
       planned,
       this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []),
     );
-    let verdict!: Verdict;
+    let verdict!: TrialResult;
     const stage: StageMaker = (guests, sink) => {
       const trial = new TrialRun({ ...scenario, lab: planned.lab, steps: [] }, { guests, sink, beside: operator });
       trial.begin(job ?? {});

@@ -3,7 +3,8 @@
 import type { Duration } from '../duration.js';
 import type { Lab } from '../lab.js';
 import type { LabOptions } from '../options.js';
-import type { ScenarioOutcome, Vars } from '../scenario-run.js';
+import type { ScenarioChoices, Vars, WorkerOptions } from '../run-options.js';
+import type { ScenarioOutcome } from '../scenario-run.js';
 
 /**
  * Sets an application up, waits with {@link Lab.wait}, and throws if it is then not as it must be. It is called once
@@ -11,8 +12,8 @@ import type { ScenarioOutcome, Vars } from '../scenario-run.js';
  */
 export type Experiment = (lab: Lab, vars: Vars) => Promise<unknown>;
 
-/** Options of {@link explore}. */
-export interface ExploreOptions {
+/** Options of {@link explore}. `engine`, `images` and the options of workers are for a file. */
+export interface ExploreOptions extends ScenarioChoices, WorkerOptions {
   /** The number of schedules: 100 by default. */
   readonly runs?: number;
   /** The seed of the first schedule; later ones count up from it. 1 by default. */
@@ -23,6 +24,26 @@ export interface ExploreOptions {
   readonly time?: Duration;
   /** Values for the variables of a scenario, or for the second parameter of a function. */
   readonly vars?: Vars;
+  /** Also fails for what the verdicts do not cover, such as a stand-in. */
+  readonly strict?: boolean;
+  /** Only these strategies, such as `crash-points` or `chase`. */
+  readonly strategy?: string | readonly string[];
+  /** Known bugs of Docker that are switched off in every run. */
+  readonly fixed?: readonly string[];
+  /** With false, failures stay as they were found. */
+  readonly shrink?: boolean;
+  /** Counts which functions of the real images' programs run. */
+  readonly coverage?: boolean;
+  /** For a file: a limit of wall time for one schedule. */
+  readonly runTime?: Duration;
+  /** For a file: concurrent runs; 0 runs them in this thread. Default: the number of cores. */
+  readonly parallel?: number;
+  /** For a file: with false, no run of a finding is recorded. */
+  readonly record?: boolean;
+  /** For a file: the folder for the failing scenarios. */
+  readonly out?: string;
+  /** For a file: a page with the findings and their runs. */
+  readonly html?: string;
   /** For a function: the lab that it gets. */
   readonly lab?: LabOptions;
   /** For a function: what a scenario says under its key `explore`, such as `{ targets: ['db'] }`. */
@@ -33,6 +54,19 @@ export interface ExploreOptions {
 export interface ExploreOutcome {
   /** The number of schedules that ran. */
   readonly runs: number;
+  /** The lines with which `netreel explore` ends. If one begins with `!`, they are also a warning of the process. */
+  readonly conclusion: string;
+  /** By kind of fault: the runs in which it has hit something. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** By strategy: what it has run. */
+  readonly strategies: Readonly<Record<string, { readonly runs: number }>>;
+  /** The runs that were not judged, since their set-up failed or lasted into the faults. */
+  readonly spoiltSetUps: number;
+  /** With `coverage`. `neverRan` is the file that lists the functions which never ran. */
+  readonly functions?: {
+    readonly files: readonly { readonly file: string; readonly ran: number; readonly functions: number }[];
+    readonly neverRan: string | null;
+  };
   /** What was hit and spared, and which checks passed only late. */
   readonly notes: readonly string[];
   /** The `sometimes` and `reachable` assertions that held in no run. */
@@ -89,22 +123,26 @@ export interface Finding {
   readonly text: string;
 }
 
-/** A search that found something, or has undecided runs. Thrown by {@link explore}. */
+/** A search that found something, has undecided runs, or is strict and has caveats. Thrown by {@link explore}. */
 export class ExploreFailed extends Error {
   override readonly name = 'ExploreFailed';
 
-  /** `runs`: the number of schedules that ran. */
+  /** `runs`: the number of schedules that ran; `conclusion`: the lines with which `netreel explore` ends. */
   constructor(
     readonly findings: readonly Finding[],
     readonly runs: number,
     readonly undecided: readonly UndecidedRuns[] = [],
     readonly properties: readonly Property[] = [],
+    readonly conclusion = '',
   ) {
     super(
       [
         `${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`,
         ...[...findings, ...undecided].map(({ text }) => text),
-      ].join('\n'),
+        conclusion,
+      ]
+        .join('\n')
+        .trimEnd(),
     );
   }
 }

@@ -6,12 +6,12 @@ import type { Written } from '@netreel/drill';
 import { imageIdOf } from '@netreel/images';
 import { type Paths, buildKey, machineFor } from '@netreel/lab';
 import { uncachedCheckOf } from '@netreel/scenario';
-import { type Job, ResultCache, TIMED_OUT, type Verdict } from '@netreel/trials';
+import { type Job, ResultCache, TIMED_OUT, type TrialResult } from '@netreel/trials';
 import type { ProjectContext } from '../../context.js';
 import type { PreparedDrill } from '../request.js';
 
 export interface TimedVerdict {
-  readonly verdict: Verdict;
+  readonly verdict: TrialResult;
   readonly wallMs: number;
 }
 

@@ -2,7 +2,7 @@
 
 import { type Cell, SHOWN_WARMUP_NS, SLOT_NS } from '@netreel/drill';
 import { SECOND } from '@netreel/sim';
-import { escaped } from '../markup.js';
+import { escaped } from '@netreel/reports';
 
 /** The class of each mark of a timeline, from best to worst, and its meaning. */
 const SLOTS = [

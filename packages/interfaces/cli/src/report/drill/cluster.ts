@@ -1,7 +1,7 @@
 // The picture of a swarm on a drill's page: its nodes with their tasks, and its single points of failure.
 
 import { type DrillReport, hasFailed } from '@netreel/drill';
-import { escaped } from '../markup.js';
+import { escaped } from '@netreel/reports';
 
 type Node = DrillReport['nodes'][number];
 

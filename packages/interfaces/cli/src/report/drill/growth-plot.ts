@@ -1,8 +1,8 @@
 // What grows in a soak, as a picture.
 
 import { type Plot, plotAmount, writeLength } from '@netreel/drill';
-import { escaped } from '../markup.js';
-import { visible } from '../visible.js';
+import { escaped } from '@netreel/reports';
+import { visible } from '@netreel/text';
 
 const SIZE = { width: 640, height: 170 } as const;
 const AREA = { left: 58, right: 620, top: 12, bottom: 146 } as const;

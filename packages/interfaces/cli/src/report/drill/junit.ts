@@ -18,7 +18,7 @@ import {
   worstFindingWords,
 } from '@netreel/drill';
 import { summariseCaveats } from '@netreel/views';
-import { type TestCase, type TestSuite, junitXml } from '../junit.js';
+import { type TestCase, type TestSuite, junitXml } from '@netreel/reports';
 import { findingLines } from './terminal.js';
 
 /** Cells that tested nothing, were not reached, are accepted, or fail without failing the drill, count as skipped. */

@@ -11,7 +11,7 @@ import {
   verdictWords,
   worstFindingWords,
 } from '@netreel/drill';
-import { visible } from '../visible.js';
+import { visible } from '@netreel/text';
 import { explanationLines, verdictLine } from './terminal.js';
 
 /** Names come from the user's files, and must not become markup. */

@@ -32,11 +32,8 @@ import {
   worstFindingWords,
 } from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
-import { caveatSection } from '../caveats.js';
-import { escaped } from '../markup.js';
-import { htmlPage } from '../page.js';
-import { STYLE } from '../style.js';
-import { visible } from '../visible.js';
+import { STYLE, caveatSection, escaped, htmlPage } from '@netreel/reports';
+import { visible } from '@netreel/text';
 import { requestChart, smallStrip, stripKey } from './chart.js';
 import { clusterPicture } from './cluster.js';
 import { PLOT_STYLE, growthPlot } from './growth-plot.js';

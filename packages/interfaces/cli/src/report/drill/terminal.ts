@@ -27,10 +27,9 @@ import {
   verdictToneOf,
   worstFindingWords,
 } from '@netreel/drill';
-import { wrapWords } from '@netreel/text';
-import { caveatLines } from '../caveats.js';
+import { visible, wrapWords } from '@netreel/text';
+import { caveatLines } from '@netreel/reports';
 import { type Style, paint } from '../paint.js';
-import { visible } from '../visible.js';
 
 const COLOURS: Readonly<Record<Tone, Style>> = {
   good: 'green',

@@ -2,8 +2,8 @@
 
 import { type TrailLine, type TrailPair, roughly } from '@netreel/drill';
 import { MILLISECOND } from '@netreel/sim';
-import { escaped } from '../markup.js';
-import { visible } from '../visible.js';
+import { escaped } from '@netreel/reports';
+import { visible } from '@netreel/text';
 
 const text = (given: string): string => escaped(visible(given));
 

@@ -3,9 +3,7 @@
 import { type Generated, flawsOf } from '@netreel/clone';
 import type { Story } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import { cell, htmlTable } from '../html-table.js';
-import { escaped } from '../markup.js';
-import { reportPage } from '../report-page.js';
+import { cell, escaped, htmlTable, reportPage } from '@netreel/reports';
 import { dayOf, timeOfDay } from '../time-of-day.js';
 import { NOTHING_WATCHED, coverageLines, detailLines, effectText, timeIn, verdictOf } from './text.js';
 import { storySvg } from './timeline.js';

@@ -1,9 +1,8 @@
 // The story of a replay as text.
 
 import type { RequestCount, Story, StoryEffect } from '@netreel/sim';
-import { counted } from '@netreel/text';
+import { counted, visible } from '@netreel/text';
 import { timeOfDay } from '../time-of-day.js';
-import { visible } from '../visible.js';
 
 const MARKS = { broken: '✗', unknown: '?', exposed: '!' } as const;
 export const NOTHING_WATCHED =

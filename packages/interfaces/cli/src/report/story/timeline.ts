@@ -1,7 +1,7 @@
 // The story as a picture: a lane of changes, and one for each connection that they affected.
 
 import type { Story } from '@netreel/sim';
-import { escaped } from '../markup.js';
+import { escaped } from '@netreel/reports';
 import { effectText, timeIn } from './text.js';
 
 const [WIDTH, LEFT, RIGHT, TOP, LANE] = [1200, 250, 60, 24, 22];

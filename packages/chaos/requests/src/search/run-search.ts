@@ -1,0 +1,125 @@
+// Runs a scenario or a function under many fault schedules, and keeps each failure, shrunk.
+
+import { relative } from 'node:path';
+import { EXIT } from '@netreel/errors';
+import { type Finding, type FunctionCoverage, Search, SearchLog, withRecordedRun } from '@netreel/explore';
+import type { WorkerPool } from '@netreel/trials';
+import type { RequestContext } from '../context.js';
+import { concludeCoverage, startCoverage } from './coverage.js';
+import { Pace } from './pace.js';
+import { type SearchObserver, type SearchRequest, type SearchResult, strategiesOf } from './request.js';
+import { type Subject, subjectOf } from './subject.js';
+
+export async function runSearch(
+  context: RequestContext,
+  request: SearchRequest,
+  observer: SearchObserver,
+): Promise<SearchResult> {
+  request.reports.prepare(false);
+  // A misspelt strategy is refused before a harness is started.
+  strategiesOf(request);
+  const subject = await subjectOf(context, request);
+  const coverage = request.coverage === true ? startCoverage(context, subject.lab, request) : undefined;
+  let pool: WorkerPool | undefined;
+  try {
+    pool = await subject.openPool();
+    observer.began?.();
+    const result = await new RunningSearch(context, request, observer, subject, pool).run(coverage);
+    observer.ended?.(result);
+    await request.reports.write(result);
+    return result;
+  } catch (error) {
+    return subject.redaction.rethrow(error);
+  } finally {
+    subject.stored?.cache.flush();
+    await pool?.close();
+    coverage?.close();
+  }
+}
+
+class RunningSearch {
+  private readonly pace = new Pace();
+  private readonly search: Search;
+  private readonly log: SearchLog | undefined;
+
+  constructor(
+    private readonly context: RequestContext,
+    private readonly request: SearchRequest,
+    private readonly observer: SearchObserver,
+    private readonly subject: Subject,
+    pool: WorkerPool,
+  ) {
+    const { pace } = this;
+    const { stored, redaction } = subject;
+    const { seed, runs: runsWanted, fixed = [], shrink = true, stopAtFirst = false, timeMs, runTimeMs } = request;
+    const search: Search = new Search(
+      subject.written,
+      {
+        pool,
+        cache: stored?.cache,
+        isOver: () => this.isInterrupted,
+        isInterrupted: () => this.isInterrupted,
+        ran: () => {
+          pace.ran();
+          this.log?.advanced();
+          observer.ran?.({ runs: pace.runs, runsPerSecond: pace.runsPerSecond, search });
+        },
+        shrinking: ({ check, trouble }, tries) => {
+          pace.rest();
+          observer.shrinking?.(redaction.mask(`${check}: ${trouble}`), tries);
+        },
+      },
+      { fixedBugs: fixed, asFound: !shrink, strategies: strategiesOf(request), stopAtFirst, timeMs, runTimeMs },
+    );
+    this.search = search;
+    this.log =
+      stored
+      && new SearchLog(context.paths.home, { name: stored.name, file: stored.file, seed, runsWanted }, () => {
+        const { coverage, tried, properties, caveats, undecided } = search;
+        const { runs, runsPerSecond } = pace;
+        return { runs, runsPerSecond, coverage, tried, properties, caveats, undecided: undecided.summary };
+      });
+  }
+
+  private get isInterrupted(): boolean {
+    return this.observer.isInterrupted?.() === true;
+  }
+
+  async run(coverage: FunctionCoverage | undefined): Promise<SearchResult> {
+    const { search, request, log } = this;
+    const { source, redaction, stored, out } = this.subject;
+    const budget = await search.prepare(source, redaction.before(this.observer.note));
+    await search.run(budget, { from: request.seed, count: request.runs }, (finding) => this.keep(finding));
+    const { isInterrupted } = this;
+    log?.write(isInterrupted ? 'interrupted' : 'finished');
+    const { summary, trials } = search.undecided;
+    const isRefused = request.strict === true && search.caveats.length > 0;
+    const hasFailed = search.findings.length > 0 || isRefused || summary !== undefined;
+    return {
+      status: isInterrupted ? EXIT.interrupted : hasFailed ? EXIT.failed : EXIT.held,
+      search,
+      redaction,
+      id: log?.id,
+      records: log?.findings ?? [],
+      undecided: (summary?.groups ?? []).map((group, place) => ({
+        ...group,
+        ...(stored && { file: relative(process.cwd(), stored.writer.writeUndecided(group, trials[place]!)) }),
+      })),
+      idleStrategies: request.strategies?.filter((name) => search.tried.strategies[name] === undefined) ?? [],
+      functions: coverage && concludeCoverage(coverage, out),
+      runsPerSecond: this.pace.runsPerSecond,
+      isInterrupted,
+      isRefused,
+    };
+  }
+
+  private async keep(finding: Finding): Promise<void> {
+    const { stored, redaction } = this.subject;
+    this.observer.recording?.();
+    const written = stored?.writer.write(finding);
+    const record = written && this.request.record !== false ? await withRecordedRun(this.context, written) : written;
+    if (record !== undefined) this.log?.add(record);
+    await this.observer.found(redaction.mask(finding, ['causes']), record, finding);
+    this.pace.rest();
+  }
+}

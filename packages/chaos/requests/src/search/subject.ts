@@ -1,0 +1,71 @@
+// Reads what a search is about.
+
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { FindingWriter, SearchedScenario } from '@netreel/explore';
+import { buildKey } from '@netreel/lab';
+import {
+  ScenarioText,
+  ignoredExperiment,
+  isFolder,
+  readScenarioFile,
+  scenarioOf,
+  uncachedCheckOf,
+} from '@netreel/scenario';
+import { ReportRedaction, sharing, unusedEntries } from '@netreel/share';
+import { hasRealImages } from '@netreel/sim';
+import { ResultCache, type WorkerPool, slugOf } from '@netreel/trials';
+import type { RequestContext } from '../context.js';
+import { mustKeepSecrets } from '../remote/leaving.js';
+import { poolFor } from '../remote/pool.js';
+import type { SearchRequest, SearchedFunction } from './request.js';
+
+export interface Subject extends Omit<SearchedFunction, 'pool'> {
+  readonly redaction: ReportRedaction;
+  /** The folder for what the search writes. */
+  readonly out: string;
+  /** A function has no file, so its findings and results cannot be stored. */
+  readonly stored?: {
+    readonly name: string;
+    readonly file: string;
+    readonly writer: FindingWriter;
+    readonly cache: ResultCache;
+  };
+  openPool(): Promise<WorkerPool>;
+}
+
+export async function subjectOf(context: RequestContext, request: SearchRequest): Promise<Subject> {
+  const { subject } = request;
+  if (typeof subject !== 'string') {
+    const { source, written, lab, pool } = subject;
+    const out = outOf(context, request, lab.name);
+    return { source, written, lab, out, redaction: new ReportRedaction({ lab }), openPool: async () => pool };
+  }
+  if (!isFolder(subject)) return fileSubject(context, subject, request);
+  const { harnessScenario } = await import('@netreel/init');
+  return fileSubject(context, await harnessScenario(context, subject, request.images), request);
+}
+
+function fileSubject(context: RequestContext, file: string, request: SearchRequest): Subject {
+  const { engine, vars, images } = request;
+  const { text } = readScenarioFile(file, undefined, sharing(context), { override: engine, vars }, images);
+  const source = new ScenarioText(file, text);
+  const scenario = scenarioOf(source);
+  const { name, lab } = scenario;
+  [...unusedEntries(scenario), ...ignoredExperiment(source)].forEach(context.notice);
+  const redaction = new ReportRedaction(scenario);
+  mustKeepSecrets(redaction, request);
+  const written = new SearchedScenario(source, lab);
+  if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
+  // Earlier reports may not hold: a name may stand for another image, an own check may read files, CPU time varies.
+  const key = hasRealImages(lab.images) || uncachedCheckOf(scenario) || lab.computing ? randomUUID() : buildKey();
+  const cache = new ResultCache(join(context.paths.home, 'explore', `${slugOfName(name)}.jsonl`), key);
+  const out = outOf(context, request, name);
+  const stored = { name, file, cache, writer: new FindingWriter(out, file, written, redaction) };
+  return { source, written, lab, redaction, out, stored, openPool: () => poolFor(context, lab, request) };
+}
+
+const slugOfName = (name: string): string => slugOf(name) || 'scenario';
+
+const outOf = ({ paths }: RequestContext, { out }: SearchRequest, name: string): string =>
+  out ?? join(paths.home, 'found', slugOfName(name));

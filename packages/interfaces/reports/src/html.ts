@@ -1,0 +1,138 @@
+// Reports of a run and of a search, each one file. Their text reads without scripts; with scripts they also show
+// the console.
+
+import { embeddedConsole } from '@netreel/console';
+import { type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
+import type { ReportRedaction } from '@netreel/share';
+import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
+import { counted } from '@netreel/text';
+import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, stateOf } from '@netreel/views';
+import type { StepResult } from '@netreel/world';
+import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
+import { type PlottedResult, outputOf } from '@netreel/requests';
+import { caveatSection } from './caveats.js';
+import { escaped } from './markup.js';
+import { maskedConsole } from './masked-console.js';
+import { undecidedRemark } from './outcome.js';
+import { propertySection } from './properties.js';
+import { reportPage } from './report-page.js';
+import { plotSections } from './run-plots.js';
+import { type JudgedStep, STATE_CLASSES, stepJudge } from './step-classes.js';
+import { complaintsBeside, headline } from './step-text.js';
+import { timelineSvg } from './timeline-svg.js';
+
+export interface ReportedRun {
+  readonly name: string;
+  readonly lab: LabSpec;
+  readonly results: readonly PlottedResult[];
+  readonly outcome: Outcome;
+  /** The one command that brings the same run. */
+  readonly reproduce: string;
+}
+
+/** A search report holds the runs of so many findings. */
+const RUNS_MAX = 10;
+
+/** `report` is masked already; `redaction` is for the run that the page embeds. */
+export async function htmlReport(paths: Paths, report: ReportedRun, redaction: ReportRedaction): Promise<string> {
+  const { name, lab, results, outcome, reproduce } = report;
+  const { checks } = outcome;
+  const { state, passed, failed, undecided } = conclusionOf(checks);
+  const verdicts: Record<Conclusion<CheckOutcome>['state'], string> = {
+    passed: 'All checks passed',
+    failed: `${failed.length + undecided.length} of ${checks.length} checks failed${undecidedRemark(undecided.length)}`,
+    undecided: `? ${undecided.length} of ${checks.length} checks undecided, so the run has failed`,
+  };
+  const judge = stepJudge(checks);
+  const embedded = await embeddedConsole(paths, [outcome.run], { mask: (data) => maskedConsole(data, redaction) });
+  return reportPage({ kind: 'run', name, verdict: verdicts[state], state: STATE_CLASSES[state],
+    table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
+      seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
+${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
+${undecidedSection(undecided)}${evidenceSection(outcome)}${caveatSection(outcome.caveats)}
+${await plotSections(results, outcome)}
+<div id="console"></div>
+<section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs, judge)}</div>
+${KEY}
+</section>
+<section><h2>Steps</h2><ol class="steps">${results.map((each) => step(each, judge(each))).join('')}</ol></section>
+<section><h2>Checks</h2><details${failed.length === 0 ? ' open' : ''}><summary>${passed.length} held</summary>
+<ul class="checks">${passed.map((check) => `<li>${escaped(check.name)}</li>`).join('')}</ul>
+</details></section>
+<section><h2>The same run again</h2><pre class="command">${escaped(reproduce)}</pre>
+<p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);
+}
+
+const undecidedSection = (checks: readonly CheckOutcome[]): string =>
+  (checks.length === 0 ? '' : `<section><h2>What is undecided</h2>${checks.map(failure).join('')}</section>`);
+
+function evidenceSection({ checks }: Outcome): string {
+  const lines = checks.flatMap(({ name, evidence }) => (evidence ? `${name}: ${evidence.text}` : []));
+  const items = lines.map((line) => `<li>${escaped(line)}</li>`).join('');
+  return items && `<section><h2>What the result rests on</h2><ul class="checks">${items}</ul></section>`;
+}
+
+export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
+  const { name, findings, runs, runsPerSecond, seed, id, caveats, undecided, properties } = redaction.mask(search);
+  const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
+  const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly }) => failure({
+    name: check, held: false,
+    detail, ...(anomaly === undefined ? {} : { anomaly }),
+    because: [...scheduleLines, ...stackLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
+  const doubts = (undecided?.groups ?? []).map((group): CheckOutcome => ({
+    name: `${group.check}, ${describeUndecidedRuns(group)}`, held: false, detail: group.detail,
+    undecided: group, ...(group.anomaly && { anomaly: group.anomaly }) }));
+  const embedded = await embeddedConsole(paths, recorded,
+    { searches: [search], mask: (data) => maskedConsole(data, redaction) });
+  return reportPage({ kind: 'search', name,
+    state: findings.length > 0 || undecided ? 'failed' : 'held',
+    verdict: findings.length > 0 ? counted(findings.length, 'finding')
+      : undecided ? '? No finding, but undecided runs' : 'No run failed',
+    table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
+  `${caveatSection(caveats)}${propertySection(properties)}<div id="console"></div><noscript><h2>Findings</h2>${
+    plain.join('')}${undecidedSection(doubts)}</noscript>`,
+  embedded.scripts);
+}
+
+/** To the millisecond: the history has the rest. */
+const shortTime = (at: SimTime): string => `${(Math.floor(at / MILLISECOND) / 1000).toFixed(3)} s`;
+
+const KEY = '<p class="key"><span class="held"></span>command <span class="failed"></span>not as expected ' +
+  '<span class="undecided"></span>undecided <span class="fault"></span>fault</p>';
+
+function failure(check: CheckOutcome): string {
+  const { name, detail, at, because = [], anomaly } = check;
+  const state = stateOf(check);
+  const when = at === undefined ? '' : `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
+  const chain = because.length === 0 ? ''
+    : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
+  // The report's script draws the anomaly in place of its lines.
+  const operations = anomaly === undefined ? ''
+    : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
+  const paragraphs = [detail, ...doubtLines(check)].map((line) => `<p>${escaped(line)}</p>`).join('');
+  const [classes, mark] = state === 'failed' ? ['', ''] : [` ${STATE_CLASSES[state]}`, `${CHECK_MARKS[state]} `];
+  return `<article class="failure${classes}"><h3>${mark}${escaped(name)}${
+    when}</h3>${paragraphs}${operations}${chain}</article>`;
+}
+
+const OUTPUT_MAX = 4000;
+
+function step(given: StepResult, { className, checks }: JudgedStep): string {
+  // A check is judged after the run, so its own result has no complaints.
+  const result = given.step.kind === 'check' ? { ...given, complaints: checks.map(({ detail }) => detail) } : given;
+  const { step: each, index, startedAt, complaints } = result;
+  if (each.kind === 'gather') return '';
+  if (each.kind === 'phase') return `<li class="phase"><h3>${escaped(each.name)}</h3></li>`;
+  const output = outputOf(result).trimEnd();
+  const shown = output.length > OUTPUT_MAX ? `${output.slice(0, OUTPUT_MAX)}\n…` : output;
+  const body = output === '' ? '' : `<pre>${escaped(shown)}</pre>`;
+  const complaint = complaintsBeside(shown, result).map((line) => `<p class="complaint">${escaped(line)}</p>`).join('');
+  const title = each.title === '' ? '' : `<p class="title">${escaped(each.title)}</p>`;
+  const head = `<span class="number">${index + 1}</span><span class="when">${shortTime(startedAt)}</span>` +
+    `<code>${escaped(headline(result))}</code>${result.skipped ? ` (${escaped(skipText(result))})` : ''}`;
+  const state = each.kind === 'fault' || each.kind === 'lift' ? 'fault' : className;
+  const open = complaints.length > 0 ? ' open' : '';
+  const line = body === '' && complaint === '' ? `<div class="line">${head}</div>`
+    : `<details${open}><summary>${head}</summary>${complaint}${body}</details>`;
+  return `<li id="step-${index + 1}" class="${state}">${title}${line}</li>`;
+}

@@ -1,0 +1,183 @@
+// The measures and the workloads in the report of a run.
+
+import { describeFault } from '@netreel/host';
+import { type Outcome, endOfFault } from '@netreel/lab';
+import { SECOND } from '@netreel/sim';
+import { counted } from '@netreel/text';
+import { type Sample, type WorkloadSeries, writeQuantity } from '@netreel/views';
+import { type PlottedResult, type SweepRow, rowOfOutcome } from '@netreel/requests';
+import { cell, htmlTable, measurementCell } from './html-table.js';
+import { escaped } from './markup.js';
+import { labelOfMeasure } from './measure-notes.js';
+import { figures } from './plot/figures.js';
+import {
+  type Band,
+  type Line,
+  type Plot,
+  type PlotSet,
+  type Point,
+  SHARE_AXIS,
+  TIME_AXIS,
+  latencyAxis,
+} from './plot/plot.js';
+import { tailPlot } from './plot/tail.js';
+import { csvText, seriesCsv } from './sweep/csv.js';
+import { footnotes, noteTexts } from './sweep/notes.js';
+import { measurePlots } from './sweep/plots.js';
+import { waySection } from './way-lines.js';
+
+const PLOTTED_WORKLOADS_MAX = 20;
+const FURTHER_WORKLOADS = `Only the first ${PLOTTED_WORKLOADS_MAX} workloads have plots.`;
+
+/** The plots that the run's page has. */
+export function runPlots(unsorted: readonly PlottedResult[], outcome: Outcome): PlotSet {
+  const results = [...unsorted].sort((a, b) => a.index - b.index);
+  const row = rowOfOutcome(outcome);
+  const faults = faultBands(results, outcome);
+  const workloads = results.flatMap(({ series }) => series ?? []);
+  return {
+    plots: [
+      ...shadedMeasurePlots(row, faults),
+      ...workloads.slice(0, PLOTTED_WORKLOADS_MAX).flatMap((series) => workloadPlots(row, series, faults)),
+    ],
+    notes: workloads.length > PLOTTED_WORKLOADS_MAX ? [FURTHER_WORKLOADS] : [],
+  };
+}
+
+const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome): Band[] =>
+  results.flatMap((result): Band[] =>
+    result.step.kind !== 'fault'
+      ? []
+      : [
+          {
+            from: result.startedAt / SECOND,
+            until: Math.min(endOfFault(result, results), virtualNs) / SECOND,
+            label: result.step.title || result.step.rules.map(describeFault).join('; '),
+          },
+        ],
+  );
+
+export async function plotSections(results: readonly PlottedResult[], outcome: Outcome): Promise<string> {
+  const row = rowOfOutcome(outcome);
+  const faults = faultBands(results, outcome);
+  const workloads = results.flatMap(({ series }) => series ?? []);
+  const sections = workloads.map(async (series, place) => {
+    const plots =
+      place < PLOTTED_WORKLOADS_MAX
+        ? await figures(workloadPlots(row, series, faults))
+        : `<p class="key">${FURTHER_WORKLOADS}</p>`;
+    return `<section><h2>Workload ${escaped(series.figures.name)}</h2>${workloadTable(series)}${plots}</section>`;
+  });
+  const ways = waySection([], outcome.ways?.map((way) => [[], way]) ?? []);
+  return [await measureSection(row, faults), ways, ...(await Promise.all(sections))].join('\n');
+}
+
+async function measureSection(row: SweepRow, faults: readonly Band[]): Promise<string> {
+  const { measures } = row;
+  if (measures.length === 0) return '';
+  const table = htmlTable(
+    ['measure', 'value'],
+    measures.map((each) => [cell(labelOfMeasure(each)), measurementCell(each)]),
+  );
+  return `<section><h2>Measures</h2>${table}${await figures(shadedMeasurePlots(row, faults))}</section>`;
+}
+
+const shadedMeasurePlots = (row: SweepRow, faults: readonly Band[]): Plot[] =>
+  measurePlots(row).map((plot) => (plot.x === TIME_AXIS ? { ...plot, ...overTime(plot.lines, faults) } : plot));
+
+function workloadTable({ figures: all }: WorkloadSeries): string {
+  const columns = [
+    ['sent', all.sent, ''],
+    ['failed', all.failures, ''],
+    ['answers', all.answersPerSecond, '1/s'],
+    ['longest gap', all.longestGapSeconds, 's'],
+    ...Object.entries(all.latencySeconds ?? {}).map(([name, value]) => [name, value, 's'] as const),
+  ] as const;
+  return htmlTable(
+    columns.map(([name]) => name),
+    [columns.map(([, value, unit]) => writeQuantity(value, unit))],
+  );
+}
+
+function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly Band[]): Plot[] {
+  const { from, intervalNs, distribution } = series;
+  const { name, sent, answered, failures, latencySeconds } = series.figures;
+  const each = `in each ${writeQuantity(intervalNs / SECOND, 's')}`;
+  const timeOf = (place: number): number => (from + place * intervalNs) / SECOND;
+  const steps = (values: WorkloadSeries['rate']): Point[] =>
+    values.flatMap((value, place) => [place, place + 1].map((edge): Point => [timeOf(edge), value]));
+  const asMeasures = (unit: string, ...takes: readonly ('p50' | 'p99' | 'rate' | 'failures')[]): SweepRow => ({
+    ...run,
+    measures: takes.map((take) => ({
+      name: `${name} ${take}`,
+      unit,
+      series: series[take].flatMap((value, place): Sample[] => (value === null ? [] : [[timeOf(place), value]])),
+      ...(unit === 's' && { leftOut: failures, outOf: sent }),
+    })),
+  });
+  const beside = (row: SweepRow) => ({ notes: footnotes([[row]], row.measures[0]!.name).notes, csv: seriesCsv([row]) });
+  const counts: Plot[] = [
+    {
+      title: `${name}: rate`,
+      subtitle: `answers ${each}`,
+      y: { label: 'answers', unit: '1/s' },
+      ...overTime([{ name: '', points: steps(series.rate) }], faults),
+      ...beside(asMeasures('1/s', 'rate')),
+    },
+    {
+      title: `${name}: failures`,
+      subtitle: `of the requests sent ${each}`,
+      y: { label: 'failed requests', unit: '' },
+      ...overTime([{ name: '', points: steps(series.failures), isFailure: true }], faults),
+      ...beside(asMeasures('', 'failures')),
+    },
+  ];
+  if (latencySeconds === undefined) return counts;
+  const latency = latencyAxis(latencySeconds.min, latencySeconds.max);
+  const ranks = asMeasures('s', 'p50', 'p99');
+  const { notes, csv } = beside(ranks);
+  const noteCell = noteTexts([ranks], `${name} p50`).join('; ');
+  const cumulative: Plot = {
+    title: `${name}: distribution of latency`,
+    subtitle: counted(answered, 'answer'),
+    x: latency,
+    y: SHARE_AXIS,
+    lines: [{ name: '', shape: 'steps', samples: answered, points: [[latencySeconds.min, 0], ...distribution] }],
+    notes,
+    csv: csvText(
+      ['latency_s', 'answers_percent', 'notes'],
+      distribution.map((sample, place) => [...sample, place === 0 ? noteCell : '']),
+    ),
+  };
+  const tail = tailPlot(cumulative, `${name}: tail of latency`);
+  return [
+    {
+      title: `${name}: latency`,
+      subtitle: `of the requests sent ${each}`,
+      y: latency,
+      ...overTime(
+        (['p50', 'p99'] as const).map((rank) => ({ name: rank, points: steps(series[rank]) })),
+        faults,
+      ),
+      notes,
+      csv,
+    },
+    cumulative,
+    ...(tail.lines.length > 0 ? [tail] : []),
+    ...counts,
+  ];
+}
+
+/** The axis spans the lines, in whole seconds. */
+function overTime(lines: readonly Line[], faults: readonly Band[]): Pick<Plot, 'x' | 'lines' | 'faults'> {
+  const times = lines.flatMap(({ points }) => points.map(([at]) => at));
+  const start = Math.floor(Math.min(...times));
+  const end = Math.max(start + 1, Math.ceil(Math.max(...times)));
+  return {
+    lines,
+    x: { ...TIME_AXIS, range: [start, end] },
+    faults: faults
+      .map(({ from, until, label }) => ({ from: Math.max(from, start), until: Math.min(until, end), label }))
+      .filter(({ from, until }) => from <= until),
+  };
+}

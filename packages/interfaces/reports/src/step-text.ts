@@ -1,0 +1,58 @@
+// A step in words, for the terminal and for pages.
+
+import { describeFault } from '@netreel/host';
+import { writeDuration } from '@netreel/sim';
+import type { StepResult } from '@netreel/world';
+
+const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
+
+/** The complaint about an exit status, and the line of standard error that it quotes. */
+export const EXIT_COMPLAINT = /^(exit \d+ expected, was -?\d+)(?:: (.*?)…?)?$/s;
+/** The complaint about an output, and that output as a JSON string. */
+const OUTPUT_COMPLAINT = /^(std\w+ should match .*), was "(.*?)(?:\\n)?"$/s;
+
+/** The step's complaints, without their quotations of what `output` shows. */
+export function complaintsBeside(output: string, { complaints }: StepResult): string[] {
+  return complaints.map((complaint) => {
+    const [, status, error = ''] = EXIT_COMPLAINT.exec(complaint) ?? [];
+    if (status !== undefined) return output.includes(error.trim()) ? status : complaint;
+    const [, wish, quoted = ''] = OUTPUT_COMPLAINT.exec(complaint) ?? [];
+    return wish !== undefined && quoted !== '' && JSON.stringify(output).includes(quoted) ? wish : complaint;
+  });
+}
+
+/** What was done, in one line. */
+export function headline(result: StepResult): string {
+  const { step } = result;
+  switch (step.kind) {
+    case 'command':
+      // The command of a workload with operations, several requests or a distribution holds its whole plan.
+      if (step.workload !== undefined && (step.workload.check !== undefined || PLAN_OPTION.test(step.command))) {
+        return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
+      }
+      if (step.label !== undefined) return step.label;
+      return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;
+    case 'fault':
+      if (step.isSkipped) return 'fault: left out, as its whole time lay in a quiet period';
+      if (step.leader !== undefined && step.rules.length === 0) {
+        const { group, member } = step.leader;
+        const why = member === undefined ? `no leader of ${group} was found` : `the leader ${member} is on both sides`;
+        return `fault: no effect, as ${why}`;
+      }
+      return `fault${step.leader ? ` on ${step.leader.member}, the leader of ${step.leader.group}` : ''}: ${step.rules
+        .map(describeFault)
+        .join('; ')}${step.forNs === undefined ? '' : `, for ${writeDuration(step.forNs)}`}`;
+    case 'lift':
+      return `lift: ${step.ids.join(', ')}`;
+    case 'seed':
+      return `seed: ${step.seed}`;
+    case 'wait':
+      return `wait: ${writeDuration(step.ns)}`;
+    case 'gather':
+      return 'all of them ended';
+    case 'phase':
+      return `phase: ${step.name}`;
+    case 'check':
+      return `check: ${step.checks.map((check) => check.name).join(', ')}`;
+  }
+}
