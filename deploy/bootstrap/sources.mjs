@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const COMMAND = /^packages\/interfaces\/cli\/src\/command\/([a-z-]+)\.ts$/;
+const COMMAND = /^packages\/interfaces\/cli\/src\/command\/(?:[a-z]+\/)?([a-z-]+)\.ts$/;
 /** What each begins with, and all that `--help` needs. */
 const FIRST = ['packages/interfaces/cli/src/main.ts', 'packages/interfaces/cli/src/program/program.ts'];
 /** Not bundled, and yet part of every command. */

@@ -38,9 +38,9 @@ describe.each([
   ['every command', [BEGIN], 31, ['cli', 'errors', 'isexe', 'lab', 'text', 'which']],
   ['--help', [BEGIN, PROGRAM], 250, ['cli', 'commander', 'errors', 'isexe', 'lab', 'reports', 'runtime',
     'scenario', 'sim', 'text', 'which']],
-  ['docker HOST ps', [BEGIN, command('docker')], 398, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
-    'engine', 'errors', 'isexe', 'lab', 'patterns', 'sim', 'text', 'which']],
-  ['ls', [BEGIN, PROGRAM, command('ls')], 360, ['cli', 'commander', 'engine', 'errors', 'isexe', 'lab',
+  ['docker HOST ps', [BEGIN, command('experiment/docker')], 398, ['cli', 'compose', 'docker-api', 'docker-cli',
+    'docker-socket', 'engine', 'errors', 'isexe', 'lab', 'patterns', 'sim', 'text', 'which']],
+  ['ls', [BEGIN, PROGRAM, command('replay/ls')], 360, ['cli', 'commander', 'engine', 'errors', 'isexe', 'lab',
     'protocol', 'reports', 'run-store', 'runtime', 'scenario', 'sim', 'text', 'which']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);
@@ -57,7 +57,7 @@ describe.each([
 });
 
 it('events reads histories and loads no simulated hosts', () => {
-  const files = loadedBy([command('events')]).flatMap(({ inputs }) => Object.keys(inputs));
+  const files = loadedBy([command('replay/events')]).flatMap(({ inputs }) => Object.keys(inputs));
   expect(files.length).toBeGreaterThan(0);
   // Their tables of records are what a history is read by; `match.ts` finds kinds of records by a pattern. Files of the
   // simulated tree are kept beside it.
@@ -73,7 +73,7 @@ it('has the constants of the build in place, not in variables that a chunk would
 });
 
 it('a lab loads the HTML parser without the libraries for a DOM', () => {
-  const files = loadedBy(['services/host-agent/src/main.ts', command('run')])
+  const files = loadedBy(['services/host-agent/src/main.ts', command('experiment/run')])
     .flatMap(({ inputs }) => Object.keys(inputs));
   const packages = new Set(files.map(packageOf));
   expect([...packages].filter((name) => /^(htmlparser2|dom)/.test(name))).toEqual(['htmlparser2']);

@@ -1,6 +1,6 @@
 // The system calls of a recorded run, by re-execution.
 
-import { type StraceOptions, straceCommand } from '../../../packages/interfaces/cli/src/command/strace.js';
+import { type StraceOptions, straceCommand } from '../../../packages/interfaces/cli/src/command/replay/strace.js';
 import { TestHome } from '../../../packages/interfaces/cli/src/testing.js';
 import { machineCode } from '../../../packages/guests/supervisor/src/arch/x86-64/machine-code.js';
 import { elfHeader, programHeader } from '../../../packages/guests/supervisor/src/real/elf-writing.js';

@@ -52,7 +52,7 @@ export async function main(typed: readonly string[], root: string): Promise<void
     if (command === 'docker' && host !== undefined && !host.startsWith('-')) {
       // Typed more than all others together, and in scripts: it does not wait for what only the others need.
       checkHome(paths, traits);
-      const { dockerCommand } = await import('./command/docker.js');
+      const { dockerCommand } = await import('./command/experiment/docker.js');
       await dockerCommand(context, host, line);
       return;
     }

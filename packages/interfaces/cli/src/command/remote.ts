@@ -4,7 +4,7 @@ import { LAB_COMMANDS, LabClient } from '@netreel/console';
 import { runRemote } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
-import { runShell } from './shell.js';
+import { runShell } from './experiment/shell.js';
 
 const LOCAL_ONLY = ['env', 'attach', 'join'];
 

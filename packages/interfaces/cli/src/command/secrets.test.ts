@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { reelFile } from '@netreel/runtime';
 import { TestHome } from '../testing.js';
-import { mapCommand } from './map.js';
-import { replayCommand } from './replay.js';
-import { exportCommand } from './transfer.js';
+import { mapCommand } from './replay/map.js';
+import { replayCommand } from './replay/replay.js';
+import { exportCommand } from './replay/transfer.js';
 
 const home = new TestHome('secrets');
 afterAll(() => home.close());

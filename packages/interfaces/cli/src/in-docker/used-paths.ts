@@ -17,8 +17,8 @@ import {
 import { ignoreFilesOf } from '@netreel/share';
 import { scenarioFiles } from '@netreel/requests';
 import type { CommandContext } from '../command/context.js';
-import type { InitOptions } from '../command/init.js';
-import type { RunOptions } from '../command/run.js';
+import type { InitOptions } from '../command/drill/init.js';
+import type { RunOptions } from '../command/experiment/run.js';
 import type { UsedPaths } from './mounts.js';
 
 /** Every other option that takes a `<file>` or a `<folder>` writes it. */

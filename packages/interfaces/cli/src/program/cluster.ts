@@ -1,8 +1,8 @@
 // Commands that spread one run over several machines.
 
 import { type Command, Option } from 'commander';
-import type { PrepareOptions } from '../command/cluster-prepare.js';
-import type { AccountsOptions } from '../command/cluster.js';
+import type { PrepareOptions } from '../command/experiment/cluster-prepare.js';
+import type { AccountsOptions } from '../command/experiment/cluster.js';
 import type { CommandContext } from '../command/context.js';
 import { EXIT, UserError } from '@netreel/errors';
 import { bytes, seed } from './arguments.js';
@@ -26,7 +26,7 @@ export function addCluster(program: Command, context: CommandContext): void {
     cluster
       .command(service)
       .description(description)
-      .action(async () => (await import('../command/cluster-service.js')).serviceCommand(context, service));
+      .action(async () => (await import('../command/experiment/cluster-service.js')).serviceCommand(context, service));
   }
   cluster
     .command('accounts')
@@ -36,7 +36,7 @@ export function addCluster(program: Command, context: CommandContext): void {
     .option('--nats <url>', 'the address of NATS, without credentials; workers do not need it')
     .requiredOption('-o, --out <folder>', 'where to write; accounts that are already there keep their passwords')
     .action(async (agents: string[], options: AccountsOptions) =>
-      (await import('../command/cluster.js')).accountsCommand(context, agents, options),
+      (await import('../command/experiment/cluster.js')).accountsCommand(context, agents, options),
     );
 }
 
@@ -66,14 +66,14 @@ function addPrepare(cluster: Command, context: CommandContext): void {
       const given = liveOptions.find((option) => prepare.getOptionValueSource(option.attributeName()) === 'cli');
       if (given !== undefined && options.live !== true) throw new UserError(EXIT.wrong, `${given.long} needs --live`);
       if (options.continue !== undefined) {
-        return (await import('../command/cluster-continue.js')).continueCommand(
+        return (await import('../command/experiment/cluster-continue.js')).continueCommand(
           context,
           run,
           options.continue,
           options,
         );
       }
-      await (await import('../command/cluster-prepare.js')).prepareCommand(context, run, file, options);
+      await (await import('../command/experiment/cluster-prepare.js')).prepareCommand(context, run, file, options);
     });
   for (const option of liveOptions) prepare.addOption(option);
 }

@@ -14,7 +14,7 @@ export function addConfirm(program: Command, context: CommandContext): void {
     .option('-y, --yes', 'do not ask before the copy is created')
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, options) =>
-      (await import('../command/confirm.js')).confirmCommand(context, file, options),
+      (await import('../command/drill/confirm.js')).confirmCommand(context, file, options),
     );
 }
 

@@ -3,7 +3,7 @@
 import { SECOND } from '@netreel/sim';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type { DrillCommandOptions } from '../command/drill.js';
+import type { DrillCommandOptions } from '../command/drill/drill.js';
 import { ageMs, engine, engineVersion, seconds, seed, variable } from './arguments.js';
 import { output } from './outputs.js';
 import { type CommandTraits, addCommand } from './traits.js';
@@ -119,12 +119,14 @@ export function addDrill(program: Command, context: CommandContext): void {
       seconds,
     );
   withReports(drill).action(async (file: string | undefined, options: DrillCommandOptions) =>
-    (await import('../command/drill.js')).drillCommand(context, file, options),
+    (await import('../command/drill/drill.js')).drillCommand(context, file, options),
   );
   addCommand(program, 'explain', 'drill')
     .argument('[rule]', 'the rule that a finding names (default: list all)')
     .description('describe a rule of the drill, with a project that fails and its fix')
-    .action(async (rule: string | undefined) => (await import('../command/explain.js')).explainCommand(context, rule));
+    .action(async (rule: string | undefined) =>
+      (await import('../command/drill/explain.js')).explainCommand(context, rule),
+    );
 }
 
 const withReports = (drill: Command): Command =>

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import { addCommand, traitsOf } from './traits.js';
 
-const commands = () => import('../command/image.js');
+const commands = () => import('../command/drill/image.js');
 
 export function addImages(program: Command, context: CommandContext): void {
   const image = addCommand(program, 'image', 'drill').description('keep real images for labs with `images: real`');
@@ -34,7 +34,7 @@ export function addImages(program: Command, context: CommandContext): void {
     .description('check whether this machine runs real images')
     .option('--json', 'print JSON')
     .action(async (options: { json?: boolean }) =>
-      (await import('../command/doctor.js')).doctorCommand(context, options),
+      (await import('../command/drill/doctor.js')).doctorCommand(context, options),
     );
 }
 

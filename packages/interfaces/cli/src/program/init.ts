@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type { InitOptions } from '../command/init.js';
+import type { InitOptions } from '../command/drill/init.js';
 import { seed } from './arguments.js';
 import { quickDrillOptions } from './drill.js';
 import { addCommand } from './traits.js';
@@ -70,7 +70,7 @@ export function addInit(program: Command, context: CommandContext): void {
     )
     .action(async (files: string[], options: InitOptions & { update?: true }) =>
       options.update
-        ? (await import('../command/init-update.js')).updateCommand(context, files)
-        : (await import('../command/init.js')).initCommand(context, files, options, quickDrillOptions()),
+        ? (await import('../command/drill/init-update.js')).updateCommand(context, files)
+        : (await import('../command/drill/init.js')).initCommand(context, files, options, quickDrillOptions()),
     );
 }

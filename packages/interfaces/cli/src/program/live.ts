@@ -2,10 +2,10 @@
 
 import { pathsOfLab } from '@netreel/lab';
 import { Command, Option } from 'commander';
-import type { AttachOptions } from '../command/attach.js';
+import type { AttachOptions } from '../command/experiment/attach.js';
 import type { CommandContext } from '../command/context.js';
-import type { JoinOptions } from '../command/join.js';
-import type { UpOptions } from '../command/up.js';
+import type { JoinOptions } from '../command/experiment/join.js';
+import type { UpOptions } from '../command/experiment/up.js';
 import { apiVersion, bytes, engine, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
 import { addCommand } from './traits.js';
 
@@ -57,7 +57,7 @@ function addUp(program: Command, context: CommandContext): void {
     .addOption(LAB_OPTIONS.swarm())
     .option('--name <name>', 'name the lab, to run several; other commands select it by --name or NETREEL_LAB')
     .action(async (file: string | undefined, options: UpOptions & NamedLab) =>
-      (await import('../command/up.js')).upCommand(forLab(context, options), file, options));
+      (await import('../command/experiment/up.js')).upCommand(forLab(context, options), file, options));
 }
 
 export function addLive(program: Command, context: CommandContext, behind: readonly string[]): void {
@@ -68,7 +68,7 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .option('-u, --unset', 'print the commands that restore the environment')
     .addOption(labName())
     .action(async (host: string | undefined, options: { unset?: boolean } & NamedLab) =>
-      (await import('../command/docker.js')).envCommand(forLab(context, options), host, options));
+      (await import('../command/experiment/docker.js')).envCommand(forLab(context, options), host, options));
   addCommand(program, 'docker', 'experiment')
     .argument('<host>', 'a host of the lab').argument('[words...]', 'docker\'s arguments')
     .description('run the built-in docker client against a host')
@@ -77,7 +77,7 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .action(async (host: string, words: string[], options: NamedLab, command: Command) => {
       // Behind a host it is docker's own.
       if (host === '--help' || host === '-h') command.help();
-      await (await import('../command/docker.js')).dockerCommand(forLab(context, options), host, words);
+      await (await import('../command/experiment/docker.js')).dockerCommand(forLab(context, options), host, words);
     });
   addCommand(program, 'shell', 'experiment', { finishes: true })
     .argument('<host>', 'a host of the lab, or router')
@@ -85,23 +85,23 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .description('open a shell on a host or the router, or run one command there')
     .addOption(labName())
     .action(async (host: string, words: string[], options: NamedLab) =>
-      (await import('../command/shell.js')).shellCommand(forLab(context, options), host, words));
+      (await import('../command/experiment/shell.js')).shellCommand(forLab(context, options), host, words));
   addCommand(program, 'status', 'experiment')
     .description('show the live lab\'s pace, hosts, published ports and faults, and the disk usage of recorded runs')
     .option('--json', 'print JSON')
     .addOption(labName())
     .action(async (options: { json?: boolean } & NamedLab) =>
-      (await import('../command/status.js')).statusCommand(forLab(context, options), options));
+      (await import('../command/experiment/status.js')).statusCommand(forLab(context, options), options));
   addCommand(program, 'down', 'experiment', { finishes: true })
     .description('stop the live lab and keep its run')
     .addOption(labName())
     .action(async (options: NamedLab) =>
-      (await import('../command/up.js')).downCommand(forLab(context, options)));
+      (await import('../command/experiment/up.js')).downCommand(forLab(context, options)));
   addCommand(program, 'reset', 'experiment', { finishes: true })
     .description('replace all hosts by fresh ones behind the same sockets')
     .addOption(labName())
     .action(async (options: NamedLab) =>
-      (await import('../command/up.js')).resetCommand(forLab(context, options)));
+      (await import('../command/experiment/up.js')).resetCommand(forLab(context, options)));
   addFaults(program, context);
   addAttach(program, context, behind);
   addJoin(program, context);
@@ -110,7 +110,7 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .description('execute the next windows of virtual time now, ahead of the wall clock')
     .addOption(labName())
     .action(async (windows: number, options: NamedLab) =>
-      (await import('../command/up.js')).stepCommand(forLab(context, options), windows));
+      (await import('../command/experiment/up.js')).stepCommand(forLab(context, options), windows));
 }
 
 const words = (word: string, before: readonly string[] = []): readonly string[] => [...before, word];
@@ -128,7 +128,7 @@ function addAttach(program: Command, context: CommandContext, behind: readonly s
     .option('--rootless', 'use a user namespace even when running as root')
     .option('--lab <name>', 'select the lab that was started with this name')
     .action(async (network: string, options: AttachOptions & { readonly lab?: string }) =>
-      (await import('../command/attach.js')).attachCommand(forLab(context,
+      (await import('../command/experiment/attach.js')).attachCommand(forLab(context,
         options.lab === undefined ? {} : { name: options.lab }), network, behind, options));
 }
 
@@ -144,7 +144,7 @@ function addJoin(program: Command, context: CommandContext): void {
     .option('--port <port>', 'UDP port of the VXLAN tunnel on both machines', port, 4789)
     .option('--lab <name>', 'select the lab that was started with this name')
     .action(async (network: string, address: string, options: JoinOptions & { readonly lab?: string }) =>
-      (await import('../command/join.js')).joinCommand(forLab(context,
+      (await import('../command/experiment/join.js')).joinCommand(forLab(context,
         options.lab === undefined ? {} : { name: options.lab }), network, address, options));
 }
 
@@ -167,17 +167,18 @@ function addFaults(program: Command, context: CommandContext): void {
   fault.command('add').addOption(labName())
     .description('inject a fault: netreel fault add --loss 10% --from host1 --for 30s')
     .action(async (options: Readonly<Record<string, string | true>>, add: Command) =>
-      (await import('../command/fault.js')).addFault(lab(add), add, options));
+      (await import('../command/experiment/fault.js')).addFault(lab(add), add, options));
   fault.command('ls').description('list active faults').addOption(labName())
-    .action(async (_, command: Command) => (await import('../command/fault.js')).wishFaults(lab(command), {}));
+    .action(async (_, command: Command) =>
+      (await import('../command/experiment/fault.js')).wishFaults(lab(command), {}));
   fault.command('rm').argument('<name...>', 'as fault ls shows them').description('remove faults').addOption(labName())
     .action(async (names: string[], _, command: Command) =>
-      (await import('../command/fault.js')).wishFaults(lab(command), { lift: names }));
+      (await import('../command/experiment/fault.js')).wishFaults(lab(command), { lift: names }));
   fault.command('clear').description('remove all faults').addOption(labName())
     .action(async (_, command: Command) =>
-      (await import('../command/fault.js')).wishFaults(lab(command), { lift: [] }));
+      (await import('../command/experiment/fault.js')).wishFaults(lab(command), { lift: [] }));
   // A fault takes what it does in a scenario: only who adds one waits until that has been loaded.
   fault.hook('preSubcommand', async (_, command) => {
-    if (command.name() === 'add') (await import('../command/fault.js')).addFaultOptions(command);
+    if (command.name() === 'add') (await import('../command/experiment/fault.js')).addFaultOptions(command);
   });
 }

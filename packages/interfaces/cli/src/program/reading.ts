@@ -2,16 +2,16 @@
 
 import { Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type { ConsoleCommandOptions } from '../command/console.js';
-import type { DebugOptions } from '../command/debug.js';
-import type { MapOptions } from '../command/map.js';
-import type { PruneOptions, RemoveOptions } from '../command/prune.js';
-import type { ReachOptions } from '../command/reach.js';
-import type { ReplayOptions } from '../command/replay.js';
-import type { ServeOptions } from '../command/serve.js';
-import type { StraceOptions } from '../command/strace.js';
-import type { TraceOptions } from '../command/trace.js';
-import type { WhyLostOptions } from '../command/why-lost.js';
+import type { ConsoleCommandOptions } from '../command/replay/console.js';
+import type { DebugOptions } from '../command/replay/debug.js';
+import type { MapOptions } from '../command/replay/map.js';
+import type { PruneOptions, RemoveOptions } from '../command/replay/prune.js';
+import type { ReachOptions } from '../command/diagnose/reach.js';
+import type { ReplayOptions } from '../command/replay/replay.js';
+import type { ServeOptions } from '../command/replay/serve.js';
+import type { StraceOptions } from '../command/replay/strace.js';
+import type { TraceOptions } from '../command/diagnose/trace.js';
+import type { WhyLostOptions } from '../command/diagnose/why-lost.js';
 import { ageMs, factor, inspectorPort, redis, seed } from './arguments.js';
 import { output } from './outputs.js';
 import { onRecordingBuild, trust, withBuild } from './recording-build.js';
@@ -37,8 +37,8 @@ export function addReading(program: Command, context: CommandContext, behind: re
       .conflicts(['node', 'type', 'from', 'to']))
     .addOption(trust())
     .action(async (run: string, options) => ((options.measure ?? options.seriesCsv) === undefined
-      ? (await import('../command/events.js')).eventsCommand(context, run, options)
-      : (await import('../command/measure.js')).measureCommand(context, run, options)));
+      ? (await import('../command/replay/events.js')).eventsCommand(context, run, options)
+      : (await import('../command/replay/measure.js')).measureCommand(context, run, options)));
   addCommand(program, 'at', 'replay', { wraps: true })
     .argument('<run>').argument('<moment>', 'virtual time (12.5s), time of day (14:03), or end')
     .usage('<run> <moment> [--host <name>] [--redis [url]] -- docker …')
@@ -46,7 +46,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .addOption(redis())
     .option('--host <name>', 'host to query (default: the first)')
     .action(async (run: string, moment: string, options) =>
-      (await import('../command/at.js')).atCommand(context, run, moment, behind, options));
+      (await import('../command/replay/at.js')).atCommand(context, run, moment, behind, options));
   addCommand(program, 'map', 'replay')
     .argument('[run]', 'a recorded run', 'last')
     .argument('[moment]', 'virtual time, such as 12.5s (default: the end)')
@@ -55,7 +55,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .addOption(output('--html <file>', 'write a page that steps through the run, change by change', 'page'))
     .option('--json', 'print one JSON object')
     .action(async (run: string, moment: string | undefined, options: MapOptions) =>
-      (await import('../command/map.js')).mapCommand(context, run, moment, options));
+      (await import('../command/replay/map.js')).mapCommand(context, run, moment, options));
   addReach(program, context);
   addCommand(program, 'console', 'replay', { inDocker: true })
     .argument('[run]', 'a recorded run, or a scenario file to run first (default: the live lab, else the newest run)')
@@ -67,7 +67,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .addOption(redis())
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string | undefined, options: ConsoleCommandOptions) =>
-      (await import('../command/console.js')).consoleCommand(context, run, options)));
+      (await import('../command/replay/console.js')).consoleCommand(context, run, options)));
   addCommand(program, 'serve', 'replay', { runs: 'writes', finishes: true })
     .argument('[run]')
     .description('serve Docker sockets of a recorded moment: eval "$(netreel serve last --at 12.5s --detach)"')
@@ -77,7 +77,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .option('--end', 'stop the running sockets')
     .addOption(redis())
     .action(async (run: string | undefined, options: ServeOptions) =>
-      (await import('../command/serve.js')).serveCommand(context, run, options));
+      (await import('../command/replay/serve.js')).serveCommand(context, run, options));
   addStories(program, context);
 }
 
@@ -86,20 +86,21 @@ function addHousekeeping(program: Command, context: CommandContext): void {
     .description('list recorded runs, oldest first')
     .addOption(redis())
     .option('--json', 'print JSON')
-    .action(async (options) => (await import('../command/ls.js')).listCommand(context, options));
+    .action(async (options) => (await import('../command/replay/ls.js')).listCommand(context, options));
   addCommand(program, 'rm', 'replay', { onStore: true })
     .argument('<run...>')
     .description('delete recorded runs; deletes none if one of them does not exist')
     .addOption(new Option('--redis <url>', 'delete from this Redis server').conflicts('store'))
     .option('--force', 'with --redis: also delete a live lab that is not down')
     .action(async (runs: string[], options: RemoveOptions) =>
-      (await import('../command/prune.js')).removeCommand(context, runs, options));
+      (await import('../command/replay/prune.js')).removeCommand(context, runs, options));
   addCommand(program, 'prune', 'replay', { onStore: true })
     .description('delete old runs (default: older than 7d and not among the newest 20) and builds that no run needs')
     .option('--older-than <age>', 'delete only runs older than this, such as 7d or 12h', ageMs)
     .option('--keep <number>', 'keep this many of the newest runs', seed)
     .option('--dry-run', 'list the runs without deleting them')
-    .action(async (options: PruneOptions) => (await import('../command/prune.js')).pruneCommand(context, options));
+    .action(async (options: PruneOptions) =>
+      (await import('../command/replay/prune.js')).pruneCommand(context, options));
 }
 
 function addReach(program: Command, context: CommandContext): void {
@@ -116,7 +117,7 @@ function addReach(program: Command, context: CommandContext): void {
     .option('--json', 'print one JSON object')
     .addOption(redis()).addOption(trust())
     .action(async (from: string | undefined, target: string | undefined, options: TraceOptions) =>
-      (await import('../command/trace.js')).traceCommand(context, from, target, options));
+      (await import('../command/diagnose/trace.js')).traceCommand(context, from, target, options));
   const reach = withServerOptions(addCommand(program, 'reach', 'diagnose', { inDocker: true }))
     .argument('[run]', 'a recorded run', 'last')
     .argument('[other]', 'a moment, such as 12.5s (default: the end), or a second run to compare with')
@@ -130,7 +131,7 @@ function addReach(program: Command, context: CommandContext): void {
     .option('--json', 'print one JSON object')
     .addOption(redis()).addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, other: string | undefined, options: ReachOptions) =>
-      (await import('../command/reach.js')).reachCommand(context, run, other, options)));
+      (await import('../command/diagnose/reach.js')).reachCommand(context, run, other, options)));
   // The hooks of --store and --in-docker come later, and look for the run among the arguments.
   program.hook('preAction', () => {
     const { run } = reach.opts<{ readonly run?: string }>();
@@ -153,19 +154,20 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--host <name...>', 'only these nodes')
     .option('--kind <kind...>', 'only these kinds, such as container, link, neighbour, fault, frame or all')
     .action(async (run: string, options: ReplayOptions) =>
-      (await import('../command/replay.js')).replayCommand(context, run, options));
+      (await import('../command/replay/replay.js')).replayCommand(context, run, options));
   addCommand(program, 'tail', 'replay')
     .argument('<run>')
     .description('stream every record of a run as it is recorded, one JSON object per line')
     .addOption(redis())
-    .action(async (run: string, options) => (await import('../command/replay.js')).tailCommand(context, run, options));
+    .action(async (run: string, options) =>
+      (await import('../command/replay/replay.js')).tailCommand(context, run, options));
   addCommand(program, 'why', 'replay')
     .argument('<run>').argument('<event>', 'node and sequence number, such as host1/123')
     .description('show the chain of causes of a record')
     .addOption(redis())
     .option('--json', 'print JSON')
     .action(async (run: string, event: string, options) =>
-      (await import('../command/why.js')).whyCommand(context, run, event, options));
+      (await import('../command/replay/why.js')).whyCommand(context, run, event, options));
   addCommand(program, 'why-lost', 'diagnose', { inDocker: true })
     .argument('<run>').argument('[packet...]', 'a filter, such as icmp and host 10.0.1.2')
     .description('explain lost packets and failed name lookups, flow by flow')
@@ -178,7 +180,7 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--json', 'print JSON')
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, packet: string[], options: WhyLostOptions) =>
-      (await import('../command/why-lost.js')).whyLostCommand(context, run, packet, options)));
+      (await import('../command/diagnose/why-lost.js')).whyLostCommand(context, run, packet, options)));
   addCommand(program, 'strace', 'replay', { inDocker: true })
     .argument('<run>')
     .argument('<container>', 'a container or a service, such as db or host1/db')
@@ -189,7 +191,7 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--json', 'print one line of JSON for each call')
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, container: string, options: StraceOptions) =>
-      (await import('../command/strace.js')).straceCommand(context, run, container, options)));
+      (await import('../command/replay/strace.js')).straceCommand(context, run, container, options)));
   addCommand(program, 'debug', 'replay', { inDocker: 'needs-network' })
     .argument('<run>')
     .description('open a moment of a recorded run in a debugger')
@@ -202,11 +204,11 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--port <number>', 'port for the debugger (default: 9229 if it is free)', inspectorPort)
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, options: DebugOptions) =>
-      (await import('../command/debug.js')).debugCommand(context, run, options)));
+      (await import('../command/replay/debug.js')).debugCommand(context, run, options)));
   addCommand(program, 'diff', 'replay')
     .argument('<run>').argument('<run>')
     .description('show where two recorded runs diverge, and what came out differently')
     .addOption(redis())
     .action(async (first: string, second: string, options) =>
-      (await import('../command/diff.js')).diffCommand(context, first, second, options));
+      (await import('../command/replay/diff.js')).diffCommand(context, first, second, options));
 }

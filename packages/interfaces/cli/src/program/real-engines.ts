@@ -21,7 +21,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
     .option('--pcap <[host=]file...>', 'derive the traffic from these packet captures')
     .addOption(new Option('--no-workloads', 'generate no traffic between containers').conflicts('pcap'))
     .action(async (urls: string[], options) =>
-      (await import('../command/clone.js')).cloneCommand(context, urls, options),
+      (await import('../command/diagnose/clone.js')).cloneCommand(context, urls, options),
     );
   const agree = addCommand(program, 'agree', 'diagnose', { runs: 'none', finishes: true })
     .argument('<url...>', URLS)
@@ -30,7 +30,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
     .option('--json', 'print the result as one JSON object')
     .addOption(new Option('--prometheus', 'print Prometheus metrics').conflicts('json'))
     .action(async (urls: string[], options) =>
-      (await import('../command/agree.js')).agreeCommand(context, urls, options),
+      (await import('../command/diagnose/agree.js')).agreeCommand(context, urls, options),
     );
   const record = addCommand(program, 'record', 'replay')
     .argument('[url...]', `${URLS}. Without URLs: replay`)
@@ -56,7 +56,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
       ),
     )
     .action(async (urls: string[], options) =>
-      (await import('../command/record.js')).recordCommand(context, urls, options),
+      (await import('../command/replay/record.js')).recordCommand(context, urls, options),
     );
   for (const [command, file] of [
     [clone, 'clone.yaml'],

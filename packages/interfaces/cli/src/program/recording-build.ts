@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type * as HandOver from '../command/hand-over.js';
+import type * as HandOver from '../command/replay/hand-over.js';
 
 export const trust = (): Option =>
   new Option('--trust', 'run the programs, checks and build that came with a run from elsewhere');
@@ -17,7 +17,7 @@ export function onRecordingBuild<Given extends unknown[]>(
 ): (this: Command, ...given: Given) => Promise<void> {
   return askingForTrust(async function onThatBuild(...given) {
     const path = this.opts<{ readonly with?: string }>().with;
-    const handOver = (): Promise<typeof HandOver> => import('../command/hand-over.js');
+    const handOver = (): Promise<typeof HandOver> => import('../command/replay/hand-over.js');
     if (path !== undefined) {
       const { handToPath, lineOf } = await handOver();
       if (await handToPath(context, lineOf(this), path)) return;

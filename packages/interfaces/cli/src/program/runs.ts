@@ -3,12 +3,12 @@
 import { quirkNames } from '@netreel/sim';
 import { Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type { ExploreOptions } from '../command/explore.js';
-import type { ForkOptions } from '../command/fork.js';
-import type { LikelyOptions } from '../command/likely.js';
-import type { RerunOptions } from '../command/rerun.js';
-import type { RunOptions } from '../command/run.js';
-import type { VerifyOptions } from '../command/verify.js';
+import type { ExploreOptions } from '../command/drill/explore.js';
+import type { ForkOptions } from '../command/replay/fork.js';
+import type { LikelyOptions } from '../command/drill/likely.js';
+import type { RerunOptions } from '../command/replay/rerun.js';
+import type { RunOptions } from '../command/experiment/run.js';
+import type { VerifyOptions } from '../command/replay/verify.js';
 import { bytes, engine, mode, redis, seconds, seed, variable } from './arguments.js';
 import { output } from './outputs.js';
 import { onRecordingBuild, trust, withBuild, askingForTrust } from './recording-build.js';
@@ -38,21 +38,21 @@ export function addRuns(program: Command, context: CommandContext): void {
     .addOption(output('--junit <file>', 'write the checks as JUnit XML', 'junit'))
     .option('--strict', 'also fail for what the verdict does not cover, such as a stand-in')
     .action(async (files: string[], options: RunOptions) =>
-      (await import('../command/run.js')).runCommand(context, files, options));
+      (await import('../command/experiment/run.js')).runCommand(context, files, options));
   addCommand(program, 'check', 'experiment', { runs: 'none' })
     .argument('<files...>', 'scenarios')
     .description('validate scenario files without running them')
     .option('--seed <number>', 'override the seed of the file', seed)
     .action(async (files: string[], options: { seed?: number }) =>
-      (await import('../command/check.js')).checkCommand(context, files, options));
+      (await import('../command/experiment/check.js')).checkCommand(context, files, options));
   addCommand(program, 'schema', 'experiment', { runs: 'none' })
     .description('print the JSON Schema of scenario files, for editors')
-    .action(async () => (await import('../command/check.js')).schemaCommand(context));
+    .action(async () => (await import('../command/experiment/check.js')).schemaCommand(context));
   addCommand(program, 'tour', 'experiment', { runs: 'writes', finishes: true })
     .description('run the tour over processes, then in one process, and compare the history hashes')
     .addOption(mode().default('processes'))
     .action(async (options: { mode: 'embedded' | 'processes' }) =>
-      (await import('../command/tour.js')).tourCommand(context, options.mode));
+      (await import('../command/experiment/tour.js')).tourCommand(context, options.mode));
   addFork(program, context);
   addRerun(program, context);
   addExplore(program, context);
@@ -68,7 +68,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--json', 'print the result as one JSON object on the last line')
     .addOption(trust())
     .action(askingForTrust(async (run: string, options: LikelyOptions) =>
-      (await import('../command/likely.js')).likelyCommand(context, run, options)));
+      (await import('../command/drill/likely.js')).likelyCommand(context, run, options)));
   addCommand(program, 'verify', 'replay', { finishes: true, inDocker: true })
     .argument('<run>')
     .description('re-execute a recorded run and compare every record')
@@ -77,7 +77,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--json', 'print JSON')
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, options: VerifyOptions) =>
-      (await import('../command/verify.js')).verifyCommand(context, run, options)));
+      (await import('../command/replay/verify.js')).verifyCommand(context, run, options)));
 }
 
 function addExplore(program: Command, context: CommandContext): void {
@@ -105,7 +105,7 @@ function addExplore(program: Command, context: CommandContext): void {
     .addOption(output('--html <file>', 'write the findings and their runs as one HTML file', 'page'))
     .option('--json', 'print the result as one JSON object on the last line')
     .action(async (file: string, options: ExploreOptions) =>
-      (await import('../command/explore.js')).exploreCommand(context, file, options));
+      (await import('../command/drill/explore.js')).exploreCommand(context, file, options));
 }
 
 function addFork(program: Command, context: CommandContext): void {
@@ -124,7 +124,7 @@ function addFork(program: Command, context: CommandContext): void {
     .option('--json', 'print the result as one JSON object on the last line')
     .addOption(trust())
     .action(askingForTrust(async (run: string, options: ForkOptions) =>
-      (await import('../command/fork.js')).forkCommand(context, run, options)));
+      (await import('../command/replay/fork.js')).forkCommand(context, run, options)));
 }
 
 function addRerun(program: Command, context: CommandContext): void {
@@ -135,5 +135,5 @@ function addRerun(program: Command, context: CommandContext): void {
     .addOption(trust())
     .option('--json', 'print the result as one JSON object on the last line')
     .action(askingForTrust(async (run: string, options: RerunOptions) =>
-      (await import('../command/rerun.js')).rerunCommand(context, run, options)));
+      (await import('../command/replay/rerun.js')).rerunCommand(context, run, options)));
 }

@@ -1,9 +1,9 @@
 // Commands that write and read files beside a lab, and what shells complete.
 
 import { Command, Option } from 'commander';
-import type { IssueOptions } from '../command/ca.js';
+import type { IssueOptions } from '../command/experiment/ca.js';
 import type { CommandContext } from '../command/context.js';
-import type { ExportChoice, ExportForms } from '../command/transfer.js';
+import type { ExportChoice, ExportForms } from '../command/replay/transfer.js';
 import type { JournalChoice } from '@netreel/lab';
 import { date, redis } from './arguments.js';
 import { onRecordingBuild, trust, withBuild } from './recording-build.js';
@@ -29,22 +29,23 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--to <moment>', 'stop at this virtual time')
     .addOption(withBuild()).addOption(trust())
     .action(onRecordingBuild(context, async (run: string, options: JournalChoice & ExportForms & ExportChoice) =>
-      (await import('../command/transfer.js')).exportCommand(context, run, options)));
+      (await import('../command/replay/transfer.js')).exportCommand(context, run, options)));
   addCommand(program, 'import', 'replay', { runs: 'writes', finishes: true })
     .argument('<file>', 'a .reel file')
     .description('add an exported run to the recorded runs')
-    .action(async (file: string) => (await import('../command/transfer.js')).importCommand(context, file));
+    .action(async (file: string) => (await import('../command/replay/transfer.js')).importCommand(context, file));
   const ca = addCommand(program, 'ca', 'experiment')
     .description('print the CA certificate that images in labs trust')
     .option('-o, --out <file>', 'write it to this file')
-    .action(async (options: { out?: string }) => (await import('../command/ca.js')).caCommand(context, options));
+    .action(async (options: { out?: string }) =>
+      (await import('../command/experiment/ca.js')).caCommand(context, options));
   ca.command('issue').argument('<name...>', 'DNS names or addresses, such as web.shop, *.shop or 10.0.1.2')
     .description('issue a certificate as NAME.crt and NAME.key; the same names give the same files')
     .option('-o, --out <folder>', 'write the files to this folder')
     .option('--from <date>', 'start of validity, such as 2024-01-01 or 2024-01-01T00:10Z', date)
     .option('--until <date>', 'end of validity', date)
     .action(async (names: string[], options: IssueOptions) =>
-      (await import('../command/ca.js')).issueCommand(context, names, options));
+      (await import('../command/experiment/ca.js')).issueCommand(context, names, options));
   addCommand(program, 'completion', 'other', { runs: 'none' })
     .addArgument(program.createArgument('<shell>').choices(['bash', 'zsh', 'fish']))
     .description('print a shell completion script')

@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import type { WorkerOptions } from '../command/worker.js';
+import type { WorkerOptions } from '../command/experiment/worker.js';
 import { ageMs, bytes, port, seed } from './arguments.js';
 import { addCommand, subcommand, traitsOf } from './traits.js';
 
@@ -50,7 +50,7 @@ export function addWorkers(program: Command, context: CommandContext): void {
     .description('list the workers of a queue')
     .requiredOption('--on <url>', 'the Redis that holds the queue')
     .option('--json', 'print JSON')
-    .action(async (options) => (await import('../command/workers.js')).workersCommand(context, options));
+    .action(async (options) => (await import('../command/experiment/workers.js')).workersCommand(context, options));
 }
 
 function addSubmitOptions(command: Command): void {
@@ -100,7 +100,7 @@ function addStoreSource(command: Command, context: CommandContext): void {
       }
       // The environment may name a Redis journal.
       command.setOptionValue('redis', undefined);
-      const { fetchRun } = await import('../command/stored.js');
+      const { fetchRun } = await import('../command/replay/stored.js');
       for (const place of places) {
         command.processedArgs[place] = await fetchRun(context, store, command.processedArgs[place]);
       }
@@ -138,7 +138,9 @@ function addWorker(program: Command, context: CommandContext): void {
         .default([23760, 23959], '23760-23959'),
     )
     .addOption(duration('--lab-timeout', 'the longest --for of a lab', '24h'))
-    .action(async (options: WorkerOptions) => (await import('../command/worker.js')).workerCommand(context, options));
+    .action(async (options: WorkerOptions) =>
+      (await import('../command/experiment/worker.js')).workerCommand(context, options),
+    );
 }
 
 const between =

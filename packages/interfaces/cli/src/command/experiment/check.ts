@@ -1,0 +1,46 @@
+// netreel check: whether a scenario file is right, and what it comes to, without running it.
+
+import { UserError } from '@netreel/errors';
+import { presentFolders, unusedEntries } from '@netreel/share';
+import { combinationsOf, schemaText } from '@netreel/scenario';
+import { checkRelativeMeasures, openFile } from '@netreel/requests';
+import type { CommandContext } from '../context.js';
+
+export function checkCommand(context: CommandContext, files: readonly string[], options: { seed?: number }): void {
+  const mistakes: UserError[] = [];
+  for (const file of files) {
+    try {
+      checkFile(context, file, options);
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      mistakes.push(error);
+    }
+  }
+  if (mistakes.length > 0) throw new UserError(mistakes[0]!.exit, mistakes.map(({ message }) => message).join('\n'));
+}
+
+function checkFile(context: CommandContext, file: string, options: { seed?: number }): void {
+  const opened = openFile(file, presentFolders(context), options);
+  const { first: { scenario, text }, sweep, read } = opened;
+  checkRelativeMeasures(opened, []).forEach(context.notice);
+  const runs = sweep.size === 0 ? [] : combinationsOf(sweep, file, text);
+  for (const run of runs) if (run.seed === runs[0]!.seed) read(run);
+  const further = [...sweep.values()].some(({ isSearched }) => isSearched) ? ' or more' : '';
+  const swept = runs.length === 0 ? '' : `; a sweep of ${counted(runs.length, 'run')}${further}`;
+  unusedEntries(scenario).forEach((text) => context.notice(`${file}: ${text}`));
+  const { lab, steps, always, eventually = [], never = [], sometimes = [] } = scenario;
+  const hosts = lab.nodes.filter(({ kind }) => kind === 'host').length;
+  const commands = steps.filter(({ kind }) => kind === 'command').length;
+  const faults = steps.filter(({ kind }) => kind === 'fault').length;
+  const checks = always.length + eventually.length + never.length + sometimes.length;
+  const what = `${counted(commands, 'command')}, ${counted(faults, 'fault')}`;
+  context.out(`${file}: ${counted(hosts, 'host')}, ${counted(steps.length, 'step')} (${what}), ` +
+    `${counted(checks, 'check')} of the whole lab${swept}\n`);
+}
+
+/** Prints the JSON Schema of scenario files. */
+export function schemaCommand(context: CommandContext): void {
+  context.out(`${schemaText()}\n`);
+}
+
+const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;

@@ -1,0 +1,28 @@
+// Prints the steps and the outcome of a run that `fork` or `rerun` records.
+
+import type { Outcome, TrustOptions } from '@netreel/lab';
+import { outcomeLines } from '@netreel/reports';
+import type { BranchObserver } from '@netreel/requests';
+import { type StepPrinter, stepPrinter } from '../../report/steps.js';
+import type { CommandContext } from '../context.js';
+import { askingAtTerminal } from '../trust.js';
+
+export interface BranchOptions extends TrustOptions {
+  readonly json?: boolean;
+}
+
+export function branchPrinter(
+  context: CommandContext,
+  { json }: BranchOptions,
+): BranchObserver & { ended(outcome: Outcome): void } {
+  let steps: StepPrinter;
+  return {
+    ...askingAtTerminal,
+    began(stepCount) {
+      steps = stepPrinter(context, stepCount, json);
+    },
+    result: (result) => steps.result(result),
+    ended: (outcome) =>
+      (json === true ? context.err : context.out)(`${outcomeLines(steps.withoutShown(outcome)).join('\n')}\n`),
+  };
+}

@@ -1,0 +1,48 @@
+// netreel events: what was recorded, a line a record.
+
+import { describeRecord, historyCodec, recordToJson, rooms } from '@netreel/protocol';
+import type { LabSpec } from '@netreel/sim';
+import { EXIT, UserError } from '@netreel/errors';
+import { recordName, didYouMean } from '@netreel/scenario';
+import { isLive, manifestOf, mustBeNode, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
+  withPayloads, withRun } from '@netreel/lab';
+import type { Placed } from '@netreel/views';
+import type { CommandContext } from '../context.js';
+
+export async function eventsCommand(context: CommandContext, reference: string,
+  options: JournalChoice & { json?: boolean; node?: string; type?: string; from?: string; to?: string },
+): Promise<void> {
+  const type = options.type === undefined ? undefined : recordType(options.type);
+  await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
+    const lab = (await manifestOf(journal, run)).lab as unknown as LabSpec;
+    const names = lab.nodes.map((node) => node.name);
+    if (options.node !== undefined) mustBeNode(names, options.node);
+    const { from, upTo } = spanOf(options, lab);
+    if (!isLive(context.paths, run)) await mustHaveReached(journal, run, lab, from);
+    const wanted = ({ node, record }: Placed): boolean => (options.node === undefined || names[node] === options.node)
+      && (type === undefined || record.body.type === type);
+    const stored = recordsInOrder(journal, run, lab, { from, upTo, withPayloads: true });
+    const batches = options.json === true ? withPayloads(journal, run, stored, { wanted, notice: context.notice })
+      : stored;
+    for await (const batch of batches) {
+      let lines = '';
+      for (const { node, record } of batch.filter(wanted)) {
+        lines += options.json === true
+          ? `${JSON.stringify({ node: names[node], ...recordToJson(record, historyCodec, names) })}\n`
+          : `${names[node]!.padEnd(8)} ${describeRecord(record, historyCodec, names)}\n`;
+      }
+      if (lines !== '') context.out(lines);
+      await context.taken();
+    }
+  });
+}
+
+/** `FdbLearned`, however it was typed: `fdb learned` too, as in scenarios. */
+function recordType(typed: string): string {
+  const known = rooms.flatMap(({ table }) => Object.keys(table));
+  const wanted = recordName(typed);
+  const found = known.find((type) => type === typed || type === wanted)
+    ?? known.find((type) => type.toLowerCase() === wanted.toLowerCase());
+  if (found !== undefined) return found;
+  throw new UserError(EXIT.wrong, `no record is of type ${typed}${didYouMean(wanted, known)}`);
+}
