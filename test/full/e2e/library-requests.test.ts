@@ -1,7 +1,7 @@
 // The library's runs, sweeps, searches and reruns beside those of the command. They start processes, so they need the
 // bundle.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type * as Library from '@netreel/library';
@@ -11,7 +11,6 @@ const library = createRequire(__filename)(join(ROOT, 'dist', 'library.js')) as t
 const { explore, rerun, runScenario, runScenarios, sweep } = library;
 
 const folder = temporaryFolder();
-mkdirSync(folder);
 const home = join(folder, 'home');
 let warnings: string[] = [];
 
@@ -20,10 +19,10 @@ beforeEach(() => {
   warnings = [];
   jest.spyOn(process, 'emitWarning').mockImplementation((text) => void warnings.push(String(text)));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+/** The file is there once the tests begin. */
 function written(name: string, text: string): string {
-  writeFileSync(join(folder, name), text);
+  beforeAll(() => writeFileSync(join(folder, name), text));
   return join(folder, name);
 }
 
@@ -52,9 +51,7 @@ steps:
 `,
 );
 
-const DELAYED = written(
-  'delayed.yaml',
-  `hosts: 2
+const LOAD = `hosts: 2
 vars: { delay: 1ms }
 steps:
   - host1: docker run -d --name web -p 80:80 nginx
@@ -62,8 +59,10 @@ steps:
   - workload: { name: load, from: host2, to: "http://host1/", rate: 10/s, for: 2s }
 measure:
   slow: { workload: load, take: p50, at-most: 100ms }
-`,
-);
+`;
+const DELAYED = written('delayed.yaml', LOAD);
+const SEARCHED = written('searched.yaml', `${LOAD}sweep: { delay: { highest: 1ms to 200ms } }\n`);
+const WRONG = written('wrong.yaml', 'hosts: none\n');
 
 const CACHE = written(
   'cache.yaml',
@@ -122,19 +121,16 @@ describe('sweep', () => {
   });
 
   it('finds a limit, beyond which runs may fail', async () => {
-    const text = `${readFileSync(DELAYED, 'utf8')}sweep: { delay: { highest: 1ms to 200ms } }\n`;
-    const searched = written('searched.yaml', text);
-    const { limits, failed } = await sweep(searched, { parallel: 1 });
+    const { limits, failed } = await sweep(SEARCHED, { parallel: 1 });
     expect(limits).toMatchObject([{ variable: 'delay', highest: expect.any(String), isComplete: true }]);
     expect(failed).toBeGreaterThan(0);
   });
 });
 
 it('runScenarios fails for a file without a result, and names only that', async () => {
-  const wrong = written('wrong.yaml', 'hosts: none\n');
-  const error = await thrownBy<Library.BatchFailed>(runScenarios([HELLO, wrong]));
+  const error = await thrownBy<Library.BatchFailed>(runScenarios([HELLO, WRONG]));
   expect(error.outcome).toMatchObject({ verdict: 'failed', held: 1, errors: 1 });
-  expect([error.message.includes(wrong), error.message.includes(HELLO)]).toEqual([true, false]);
+  expect([error.message.includes(WRONG), error.message.includes(HELLO)]).toEqual([true, false]);
 });
 
 describe('explore', () => {

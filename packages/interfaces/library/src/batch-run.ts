@@ -4,7 +4,8 @@ import { EXIT } from '@netreel/errors';
 import { sharing } from '@netreel/share';
 import { batchConclusion, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
 import { openFile, runBatch, runSweep } from '@netreel/requests';
-import { listOf, refuse, text, withPackageRunner } from './requests.js';
+import { listOf, refuse, text } from './option-readers.js';
+import { withPackageRunner } from './request-context.js';
 import { type BatchOptions, type SweepOptions, withRunRequest } from './run-options.js';
 import type { ScenarioOutcome } from './scenario-run.js';
 

@@ -8,7 +8,8 @@ import { SharedStarts } from '@netreel/trials';
 import { poolFor } from '@netreel/requests';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
-import { SHARED_READERS, engine, inNearestHome, refuse, refuseUnknown } from './requests.js';
+import { SHARED_READERS, engine, refuse, refuseUnknown } from './option-readers.js';
+import { inNearestHome } from './request-context.js';
 import type { Vars } from './run-options.js';
 
 const DURATION_MAX_NS = 30 * MINUTE;

@@ -3,7 +3,8 @@
 import { fetchRun, runAgain } from '@netreel/requests';
 import { rerunJson } from '@netreel/reports';
 import { keepNewest } from './recording.js';
-import { type Readers, flag, inNearestHome, mustFitTogether, readOptions, text } from './requests.js';
+import { type Readers, flag, mustFitTogether, readOptions, text } from './option-readers.js';
+import { inNearestHome } from './request-context.js';
 import { ScenarioFailed, type ScenarioOutcome } from './scenario-run.js';
 
 /** Options of {@link rerun}: those of `netreel rerun`. */

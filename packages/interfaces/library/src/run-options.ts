@@ -9,7 +9,6 @@ import {
   byName,
   bytes,
   flag,
-  inNearestHome,
   listOf,
   mustFitTogether,
   oneOf,
@@ -18,7 +17,8 @@ import {
   scalar,
   text,
   whole,
-} from './requests.js';
+} from './option-readers.js';
+import { inNearestHome } from './request-context.js';
 
 /** Values for the variables of a scenario, by name. */
 export type Vars = Readonly<Record<string, string | number | boolean>>;

@@ -6,7 +6,7 @@ import { resultJson } from '@netreel/reports';
 import { failedChecks } from './failures.js';
 import type { Measurement, Way, WorkloadFigures } from './measure.js';
 import { keepNewest } from './recording.js';
-import { withPackageRunner } from './requests.js';
+import { withPackageRunner } from './request-context.js';
 import { type ScenarioOptions, withRunRequest } from './run-options.js';
 
 /** The result of a scenario. */

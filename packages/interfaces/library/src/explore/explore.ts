@@ -12,7 +12,6 @@ import {
   type Readers,
   SHARED_READERS,
   flag,
-  inNearestHome,
   listOf,
   milliseconds,
   mustFitTogether,
@@ -21,7 +20,8 @@ import {
   refuse,
   text,
   whole,
-} from '../requests.js';
+} from '../option-readers.js';
+import { inNearestHome } from '../request-context.js';
 import { ExploredFunction } from './explored-function.js';
 import { findingOf, undecidedRunsOf } from './finding.js';
 import { callerOf } from './thrown.js';

@@ -1,15 +1,10 @@
-// Reads the options of the functions that stand for commands, and gives their requests a context.
+// Reads the options of the functions that stand for commands.
 
-import { join } from 'node:path';
-import { EXIT, UserError, mustTakeRuns } from '@netreel/errors';
-import { withPinnedImages } from '@netreel/guests';
+import { EXIT, UserError } from '@netreel/errors';
 import { readSize } from '@netreel/scenario';
 import { type EngineVersion, engineNamed, engineVersions } from '@netreel/sim';
 import { didYouMean, isPlainObject } from '@netreel/text';
-import type { RequestContext } from '@netreel/requests';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
-import { warn } from './options.js';
-import { nearestPlaces } from './recording.js';
 
 /** Checks a value, which JavaScript may give in any type, and returns it as a request has it. */
 export type Reader<Value> = (key: string, given: unknown) => Value;
@@ -86,7 +81,7 @@ export const bytes: Reader<number> = (key, given) => {
 export const engine: Reader<EngineVersion> = (key, given) =>
   engineNamed(String(given)) ?? refuse(key, `expected one of ${engineVersions.join(', ')}`);
 
-/** Of `LabChoices` and `WorkerOptions`. */
+/** Of `ScenarioChoices` and `WorkerOptions`. */
 export const SHARED_READERS = {
   vars: byName(scalar),
   engine,
@@ -118,44 +113,3 @@ export function mustFitTogether(options: object): void {
     if (other !== undefined) refuse(key, `it cannot be used with ${other}`);
   }
 }
-
-/** Does what the command does before it makes a request. */
-export async function inNearestHome<T>(
-  { fromEngine }: { readonly fromEngine?: string },
-  work: (context: RequestContext) => Promise<T>,
-): Promise<T> {
-  const paths = nearestPlaces();
-  mustTakeRuns(paths.home);
-  const store = process.env['NETREEL_IMAGE_STORE'] || join(paths.home, 'images');
-  // Labs in other threads and processes learn both from the environment.
-  const resets = [
-    setVariable('NETREEL_IMAGE_STORE', store),
-    ...(fromEngine === undefined ? [] : [setVariable('NETREEL_FROM_ENGINE', fromEngine)]),
-  ];
-  try {
-    return await withPinnedImages(() => work({ paths, notice: warn }));
-  } finally {
-    for (const reset of resets) reset();
-  }
-}
-
-/** By variable: its own value, and how many requests are using another. */
-const borrowed = new Map<string, { readonly before: string | undefined; users: number }>();
-
-/** Requests may overlap, so the last one to end resets the variable. */
-function setVariable(name: string, value: string): () => void {
-  const loan = borrowed.get(name) ?? { before: process.env[name], users: 0 };
-  borrowed.set(name, loan);
-  loan.users++;
-  process.env[name] = value;
-  return () => {
-    if (--loan.users > 0) return;
-    borrowed.delete(name);
-    if (loan.before === undefined) delete process.env[name];
-    else process.env[name] = loan.before;
-  };
-}
-
-/** A library has no command of its own, so its lines begin with the bare name. */
-export const withPackageRunner = (lines: string): string =>
-  lines.replace(/(again {4})netreel /g, '$1npx --no netreel ');
