@@ -25,7 +25,6 @@ export interface RerunOutcome extends ScenarioOutcome {
   readonly equal: boolean;
 }
 
-/** @internal */
 export const RERUN_READERS = {
   trust: flag,
   store: text,

@@ -113,7 +113,6 @@ const SWEEP_READERS = {
 
 const BATCH_READERS = { ...SWEEP_READERS, exclude: listOf(text) } satisfies Readers<BatchOptions>;
 
-/** @internal */
 export const RUN_READERS: Readonly<Record<'runScenario' | 'sweep' | 'runScenarios', object>> = {
   runScenario: SCENARIO_READERS,
   sweep: SWEEP_READERS,

@@ -43,7 +43,6 @@ const OF_BOTH = {
 /** `ExploredFunction` reads these. */
 const OF_FUNCTIONS = { lab: () => undefined, explore: () => undefined };
 
-/** @internal */
 export const EXPLORE_READERS = {
   ...SHARED_READERS,
   ...OF_BOTH,
