@@ -28,6 +28,7 @@ const AREAS = {
     'packages/linux/load',
     'packages/interfaces/library',
     'packages/interfaces/cli',
+    'packages/interfaces/reports',
     'packages/labs/scenario',
     'packages/labs/clone',
     'packages/labs/recorder',
@@ -40,6 +41,8 @@ const AREAS = {
   'full/docs': ['docs', 'README.md', 'packages/interfaces/cli/src/program'],
   'full/e2e': [
     'packages/interfaces/cli',
+    'packages/interfaces/reports',
+    'packages/chaos/requests',
     'packages/chaos/explore',
     'packages/chaos/trials',
     'packages/cluster/schedules',
@@ -92,7 +95,13 @@ const AREAS = {
   'full/servers': ['packages/linux/servers'],
   'full/sites': ['packages/cluster/host/src/sites', 'packages/cluster/host/src/control'],
   'full/supervisor': ['packages/guests/supervisor', 'packages/io/native'],
-  'full/workers': ['packages/chaos/queue', 'packages/chaos/trials', 'packages/labs/run-store', 'deploy/workers'],
+  'full/workers': [
+    'packages/chaos/queue',
+    'packages/chaos/requests',
+    'packages/chaos/trials',
+    'packages/labs/run-store',
+    'deploy/workers',
+  ],
   'full/workloads': ['packages/linux/load', 'packages/base/checkers'],
 };
 

@@ -7,9 +7,9 @@ import type { Command } from 'commander';
 import type { JournalFault } from '@netreel/runtime';
 import { EXIT, UserError, isDiskFull, mustBeHome, mustBeOwn, mustTakeRuns, pathError } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
+import { visible } from '@netreel/text';
 import type { CommandContext } from './command/context.js';
 import type { CommandTraits } from './program/traits.js';
-import { visible } from './report/visible.js';
 
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
 export async function main(typed: readonly string[], root: string): Promise<void> {
@@ -52,7 +52,7 @@ export async function main(typed: readonly string[], root: string): Promise<void
     if (command === 'docker' && host !== undefined && !host.startsWith('-')) {
       // Typed more than all others together, and in scripts: it does not wait for what only the others need.
       checkHome(paths, traits);
-      const { dockerCommand } = await import('./command/docker.js');
+      const { dockerCommand } = await import('./command/experiment/docker.js');
       await dockerCommand(context, host, line);
       return;
     }
