@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readCheckedWorkload } from '@netreel/scenario';
+import { readCheckedWorkload } from '../../packages/labs/scenario/test/checked-workload.js';
 import { netreel, temporaryFolder } from '../support/command.js';
 import { testImageStore } from '../support/images/store.js';
 
@@ -31,7 +31,7 @@ const workloadOf = (client: string, more: object) => ({
 
 /** A step whose output is the workload's history. Its own name keeps it from getting the orders for a checked one. */
 const historyOf = (workload: object, pattern: string) => ({
-  router: `${readCheckedWorkload({ ...workload, name: 'raw' }, false).command} | cat`,
+  router: `${readCheckedWorkload({ ...workload, name: 'raw' }).command} | cat`,
   expect: { stdout: `/${pattern}/` },
 });
 

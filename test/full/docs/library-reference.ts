@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript-syntax';
-import { read, sourceOf } from '../../quick/tidy/tree.js';
+import { files, read, sourceOf } from '../../quick/tidy/tree.js';
 
 const FOLDER = 'packages/interfaces/library/src';
 
@@ -24,6 +24,16 @@ const publicText = (statement: ts.Statement): string =>
     .replace(/^( *\/\*\*.*\*\/\n)? *private .*\n/gm, '')
     .replace(/^( {4})+/gm, (indent) => ' '.repeat(indent.length / 2));
 
+/** The interface that a file of the library hands on from another package. */
+function handedOn(file: string, name: string): ts.Statement[] {
+  const [, from] = new RegExp(`^export type \\{.*\\b${name}\\b.*'@netreel/(.*)';`, 'm').exec(read(file)) ?? [];
+  const origin = files.find(
+    (path) => path.includes(`/${from!}/src/`) && read(path).includes(`export interface ${name} `),
+  );
+  if (origin === undefined) throw new Error(`${file} does not declare ${name}`);
+  return declarationsOf(origin).filter((each) => nameOf(each) === name);
+}
+
 export function libraryReference(): string {
   const sections = sourceOf(`${FOLDER}/index.ts`)
     .statements.filter(ts.isExportDeclaration)
@@ -31,8 +41,8 @@ export function libraryReference(): string {
       const file = posix.join(FOLDER, (line.moduleSpecifier as ts.StringLiteral).text.replace(/\.js$/, '.ts'));
       const declarations = declarationsOf(file);
       return (line.exportClause as ts.NamedExports).elements.map(({ name: { text: name } }) => {
-        const texts = declarations.filter((each) => nameOf(each) === name).map(publicText);
-        if (texts.length === 0) throw new Error(`${file} does not declare ${name} itself`);
+        const own = declarations.filter((each) => nameOf(each) === name);
+        const texts = (own.length > 0 ? own : handedOn(file, name)).map(publicText);
         return `## ${name}\n\n\`\`\`ts\n${texts.join('\n')}\n\`\`\``;
       });
     });

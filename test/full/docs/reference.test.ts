@@ -2,16 +2,17 @@
 
 import { files, isTest, read } from '../../quick/tidy/tree.js';
 import { allCommands, commandReference } from './command-reference.js';
-import { libraryFault } from './library-fault.js';
 import { libraryReference } from './library-reference.js';
+import { libraryTypes } from './library-types.js';
 import { expectGenerated, expectGeneratedFile, pageText } from '../../support/markdown.js';
 import { checkReference, faultReference, keyReference } from './scenario-reference.js';
 import { searchReference } from './search-reference.js';
 import { systemCallReference } from './system-call-reference.js';
 
-// The library's page quotes this file, so it is written first.
-it("the library's type of faults is current", () =>
-  expectGeneratedFile('packages/interfaces/library/src/fault-type.ts', libraryFault()));
+// The library's page quotes these files, so they are written first.
+it("the library's types are current", () => {
+  for (const [path, text] of libraryTypes()) expectGeneratedFile(path, text);
+});
 
 it.each([
   ['docs/reference/commands.md', commandReference],

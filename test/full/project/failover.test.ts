@@ -1,7 +1,7 @@
 // Groups of replicated servers, from init to the drill's rows and figures.
 
-import { readCheckedWorkload } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
+import { readCheckedWorkload } from '../../../packages/labs/scenario/test/checked-workload.js';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';
@@ -162,5 +162,5 @@ it.each([
     read: client,
     group: { name: 'db', members: ['a', 'b'] },
   };
-  expect(() => readCheckedWorkload({ ...workload, ...change }, false)).toThrow(problem);
+  expect(() => readCheckedWorkload({ ...workload, ...change })).toThrow(problem);
 });

@@ -60,7 +60,7 @@ export { derivedState } from './derived-state.js';
 export type { GroupRecord, GroupWrite } from '@netreel/checkers';
 export { sitePlaceOf } from './map/site-map.js';
 export { independentMargin } from './measure/confidence.js';
-export type { Interval, Measurement, Sample, Way } from './measure/measurement.js';
+export type { Interval, Measurement, Sample, Way, WorkloadFigures } from './measure/measurement.js';
 export { scaleFor, writeNumber, writeQuantity } from './measure/quantity.js';
 export { type FreeWork, FreeWorkLog } from './measure/free-work.js';
 export { type Figures, type Measured, Measuring } from './measure/measuring.js';

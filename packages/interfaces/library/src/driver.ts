@@ -8,7 +8,7 @@ import { CutOffs, labGuests } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
 import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
-import { type LabSpec, assertionEvents, isRecord } from '@netreel/sim';
+import { type LabSpec, NEVER, type SimTime, assertionEvents, isRecord } from '@netreel/sim';
 import { AssertionCheck, type CaveatGroup, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, World } from '@netreel/world';
 import { HostSockets } from './host-sockets.js';
@@ -43,9 +43,10 @@ export interface Stage {
 export type StageMaker = (guests: Guests, sink: CommitSink) => Stage;
 
 const plainStage =
-  ({ lab, files }: PlannedLab): StageMaker =>
+  (planned: PlannedLab): StageMaker =>
   (guests, sink) => {
-    const operator = new LabOperator(lab, files);
+    const { lab } = planned;
+    const operator = new LabOperator(planned);
     const maker = new NodeMaker(guests);
     const assertions = new AssertionCheck(lab);
     const world = new World(lab, {
@@ -68,7 +69,7 @@ const plainStage =
 
 export class Driver {
   readonly operator: LabOperator;
-  private isClosed = false;
+  isClosed = false;
   private readonly maker: NodeMaker;
   private readonly world: World;
   private readonly stage: Stage;
@@ -106,16 +107,16 @@ export class Driver {
     return new Driver(planned, await Recorder.open(planned.lab, run, journal), stageOf);
   }
 
-  /** Asks something of the operator, and lives on until it has told what came of it. */
-  ask<T>(ask: (operator: LabOperator, end: (answer: T) => void) => void): Promise<T> {
+  /** Lives on until a moment, or until the lab ends. `dueAt` is asked after each window, and by `recheck`. */
+  waitFor(dueAt: () => SimTime): Promise<void> {
     return new Promise((resolve, reject) => {
-      if (this.broken !== undefined) {
-        reject(this.broken.error);
+      if (this.broken !== undefined || this.isClosed) {
+        reject(this.broken?.error ?? new UserError(EXIT.wrong, 'the lab has ended'));
         return;
       }
-      ask(this.operator, (answer) => {
+      this.operator.waitFor(dueAt, () => {
         this.rejects.delete(reject);
-        resolve(answer);
+        resolve();
       });
       this.rejects.add(reject);
       if (this.sockets === undefined) this.living ??= this.live();
@@ -123,10 +124,17 @@ export class Driver {
     });
   }
 
-  /** Lets `ns` pass at most. `isDone` is asked after each window, and by `recheck`. */
-  async waitUntil(isDone: () => boolean, ns: number): Promise<void> {
-    if (this.isClosed) throw new UserError(EXIT.wrong, 'the lab has ended');
-    if (!isDone()) await this.ask<void>((operator, end) => operator.waitUntil(isDone, ns, end));
+  async pass(ns: number): Promise<void> {
+    const endsAt = this.operator.endOfWait(ns);
+    if (!Number.isSafeInteger(endsAt)) throw new UserError(EXIT.wrong, 'a lab runs for 104 days at most');
+    await this.waitFor(() => endsAt);
+  }
+
+  /** Lets `ns` pass at most. */
+  async waitUntil(isDone: () => boolean, ns = NEVER): Promise<void> {
+    const { operator } = this;
+    const endsAt = Math.min(NEVER, Math.max(operator.now, operator.clock()) + ns);
+    if (this.isClosed || !isDone()) await this.waitFor(() => (isDone() ? operator.now : endsAt));
   }
 
   /** For a condition of `waitUntil` that has changed outside the lab. */
@@ -174,11 +182,11 @@ export class Driver {
     return this.sockets.pathOf(node);
   }
 
-  /** Ends the history; what it came to. */
   get caveats(): readonly CaveatGroup[] {
     return this.recorder.caveats.groups();
   }
 
+  /** Ends the history; what it came to. */
   async close(): Promise<Closed> {
     this.isClosed = true;
     await this.sockets?.close();
@@ -191,7 +199,7 @@ export class Driver {
     await this.recorder.close();
     const { recordCount, frameCount } = this.world;
     return {
-      until: this.operator.until,
+      until: this.operator.livedUntil,
       records: recordCount,
       frames: frameCount,
       history: this.recorder.history(),
@@ -237,7 +245,7 @@ export class Driver {
         return true;
       },
       dueAt: () => Math.min(operator.nextAt(), operator.wakeAt(), world.planner.earliest()),
-      until: () => operator.until,
+      until: () => operator.livedUntil,
       deliver: () => {
         const heard = sockets.deliver();
         return operator.tell() || heard;

@@ -31,7 +31,7 @@ export class HostSockets {
     let socket = this.sockets.get(node);
     if (socket === undefined) {
       const desk = new CallDesk(
-        () => this.operator.nextCall(),
+        () => this.operator.nextClientCall(),
         (body) => {
           this.operator.admit(node, body);
           this.wake();

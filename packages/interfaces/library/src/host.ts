@@ -11,6 +11,8 @@ export interface CommandOptions {
    * keep all other data; `[]` says so for all.
    */
   readonly resets?: readonly string[];
+  /** The name by which a measure reads the command's output. */
+  readonly title?: string;
 }
 
 /** How a lab carries out the lines of its hosts. */
@@ -23,7 +25,7 @@ interface Typist {
   socket(): Promise<string>;
 }
 
-/** A host of a lab: a machine with a Docker engine. */
+/** A host of a lab: a machine with a Docker engine, or the router, which has none. */
 export class Host {
   /** @internal */
   constructor(

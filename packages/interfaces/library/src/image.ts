@@ -46,5 +46,5 @@ export interface Image {
 
 /** Images by name; a program alone is an image of busybox that runs it, and `'real'` the real image of that name. */
 export interface Images {
-  readonly [name: string]: Image | Program | 'real';
+  readonly [name: string]: Image | Program | 'real' | 'simulated';
 }

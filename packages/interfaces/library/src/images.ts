@@ -7,6 +7,7 @@ import { catalogue } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Images } from './image.js';
 import { readImage } from './read-image.js';
+import type { LabOptions } from './types/lab.js';
 
 export interface OwnImages {
   /** For `docker load`, in base64. */
@@ -17,19 +18,21 @@ export interface OwnImages {
   readonly own: readonly string[];
 }
 
-type DefinedImages = Readonly<Record<string, Exclude<Images[string], 'real'>>>;
+type DefinedImages = Readonly<Record<string, Exclude<Images[string], string>>>;
+
+const isChoice = (image: unknown): boolean => image === 'real' || image === 'simulated';
 
 /** Parts the option into the value of the scenario key `images` and the images that the test defines. */
-export function splitImages(images: Images | 'any' | 'real' | undefined): {
+export function splitImages(images: LabOptions['images']): {
   readonly chosen?: string | object | undefined;
   readonly own?: DefinedImages | undefined;
 } {
-  if (images === undefined || images === 'any' || images === 'real') return { chosen: images };
-  if (typeof images !== 'object' || images === null || Array.isArray(images)) {
+  if (images === undefined || typeof images === 'string' || Array.isArray(images)) return { chosen: images };
+  if (typeof images !== 'object' || images === null) {
     throw new UserError(EXIT.wrong, "images: expected images by name, { 'mycompany/app': { … } }");
   }
-  const real = Object.entries(images).filter(([, image]) => image === 'real');
-  const own = Object.entries(images).filter(([, image]) => image !== 'real');
+  const real = Object.entries(images).filter(([, image]) => isChoice(image));
+  const own = Object.entries(images).filter(([, image]) => !isChoice(image));
   return {
     chosen: real.length === 0 ? undefined : Object.fromEntries(real),
     own: real.length > 0 && own.length === 0 ? undefined : (Object.fromEntries(own) as DefinedImages),

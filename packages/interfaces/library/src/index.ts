@@ -4,15 +4,31 @@ export type { Duration } from './duration.js';
 export { explore } from './explore/explore.js';
 export { ExploreFailed } from './explore/types.js';
 export type { Experiment, ExploreOptions, ExploreOutcome, Finding, Property, UndecidedRuns } from './explore/types.js';
-export type { Fault, Names, Share } from './fault-type.js';
 export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './start-lab.js';
 export type { CommandOptions, Host } from './host.js';
 export type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 export type { Lab } from './lab.js';
-export type { TimeDistribution } from './capacity.js';
-export type { LabOptions } from './options.js';
-export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
+export type { Fault, Names, Share } from './types/fault.js';
+export type { CommandElsewhere, CommandTemplate, TestCommands } from './types/commands.js';
+export type { Distribution, LabOptions, TimeDistribution } from './types/lab.js';
+export type { MeasureEvent, MeasureOptions } from './types/measure.js';
+export type { DaemonOptions, HostOptions, UnderlayOptions } from './types/network.js';
+export type {
+  AnswerPatterns,
+  ChangeOptions,
+  FormFile,
+  OperationOptions,
+  RequestOptions,
+  StatementOptions,
+  SubscriptionOptions,
+  TransactionOptions,
+  Upload,
+  WorkloadOperation,
+  WorkloadRequest,
+} from './types/operation.js';
+export type { ComposeOptions, OutsideOptions, StackOptions, SwarmOptions } from './types/project.js';
+export type { AvailabilityOptions, CommandsOptions, LoadOptions, Pause, WorkloadOptions } from './types/workload.js';
 export type {
   Address,
   Errno,
@@ -44,7 +60,6 @@ export {
   assertNoLostWrites,
 } from './history.js';
 export type { CycleStep, HistoryOperation, Model } from './history.js';
-export type { OperationCall, WorkloadOperation, WorkloadOptions, WorkloadRequest } from './workload.js';
+export type { CommandRun, OperationCall, OperationFunction } from './workload.js';
 export { DrillFailed, drill, init } from './project.js';
 export type { DrillOptions, DrillOutcome, InitOptions, InitOutcome } from './project.js';
-export type { OutsideOptions } from './outside.js';

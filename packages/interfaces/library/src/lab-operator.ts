@@ -1,285 +1,241 @@
-// A program acts on a lab: it types lines, orders faults and lets time pass, several at once if it likes. Time stands
-// still while the program thinks.
+// A program acts on a lab: it types lines, orders faults and lets time pass, several at once if it likes. Each call is
+// a step that begins at once. Time stands still while the program thinks.
 
-import { hostEvents, hostFileChange, hostInputs } from '@netreel/host';
+import { hostInputs } from '@netreel/host';
 import {
   type AnyRecord,
   type HistoryRecord,
-  type LabSpec,
   MILLISECOND,
   NEVER,
   type SimTime,
-  Underlay,
   hasRealImages,
   inCalendarOf,
-  isRecord,
   recordOf,
 } from '@netreel/sim';
 import {
   type Author,
-  type CommandResult,
-  type FaultStep,
+  type CommandStep,
   type Heard,
-  HostEngines,
-  LeaderFaults,
-  type Operator,
-  type Order,
-  type PendingCall,
-  STEP_CALLS_FROM,
-  type Session,
-  SideEffectLog,
-  TypistFiles,
-  ResumedClients,
-  type WorkloadRun,
-  WorkloadRunner,
-  isLastAnswer,
-  isOfHostFiles,
-  openSession,
+  type RunningWorkload,
+  type Scenario,
+  type Step,
+  StepOperator,
+  type StepResult,
 } from '@netreel/world';
 
-/** What somebody waits for: the end of a line, or a moment. */
-interface Task extends Partial<Detachment> {
-  /** The line is given up then; a wait is over. */
-  readonly endsAt: SimTime;
-  readonly session?: Session;
-  readonly node: number;
-  readonly end: (result: CommandResult | undefined) => void;
+/** A step of the program. */
+export interface Call<Kind extends Step = Step> {
+  readonly step: Kind;
+  /** Negative for a command of a workload's function, which is not kept. */
+  readonly index: number;
+  startedAt: SimTime;
+  result?: StepResult;
+  /** Of a checked workload. */
+  checked?: RunningWorkload | undefined;
+  /** When a checked workload got its first verdict. Its clients stay. */
+  judgedAt?: SimTime;
 }
 
-/** For a line that may go on in the background. */
-interface Detachment {
-  /** The workload whose clients the line starts. */
-  readonly run: WorkloadRun;
-  /** Once this holds, nobody waits any more. */
-  readonly isDone: () => boolean;
-  /** Hears of the line's end, even after that. */
-  readonly ended: (result: CommandResult) => void;
+/** Somebody who waits for a moment, which may not be known yet. */
+interface Waiter {
+  readonly dueAt: () => SimTime;
+  readonly end: () => void;
 }
 
-/** The author of the calls that a test makes with a Docker client of its own. Later numbers are those of a search. */
+/** The author of the calls that a test makes with a Docker client of its own. */
 const OWN_CLIENT: Author = { step: 'a call of the test', startedAt: 0 };
 
 /** Hosts boot at 0 and get a moment to do so. */
 const BOOT_NS = 100 * MILLISECOND;
 
-export class LabOperator implements Operator {
-  /** All before it was lived. */
-  until: SimTime = 0;
-  private readonly distanceNs: number;
-  readonly engines: HostEngines;
-  readonly workloads: WorkloadRunner;
-  private readonly files: TypistFiles;
-  private readonly inputs: Order[] = [];
-  private readonly tasks = new Set<Task>();
-  private readonly taskOfCall = new Map<number, Task>();
-  /** What those who waited are told once the window is lived. */
-  private ended: (() => void)[] = [];
+export class LabOperator extends StepOperator {
+  readonly isOpenEnded = true;
+  /** The moment that the program has last waited for. The lab has lived one hop of the underlay longer at most. */
+  now: SimTime = 0;
   /** A clock that time goes on with; none while only lines are typed here. */
   clock: () => SimTime = () => 0;
   /** Answers that belong to no line typed here, for clients with a socket; absent while there are none. */
   heard: Heard[] | undefined;
-  /** Each takes the nodes' reports for one fault on a leader. */
-  private readonly leaderQuestions = new Set<(node: number, report: AnyRecord) => void>();
-  private calls = 0;
+  /** By their names in records: the workloads whose final reads are wanted, and from when. */
+  readonly resets = new Map<string, SimTime>();
+  /** Set once the program has taken its last step. */
+  endedAt: SimTime = NEVER;
+  private readonly kept: Call[] = [];
+  private readonly unended = new Map<number, Call>();
+  private readonly waiters = new Set<Waiter>();
+  /** Those whose waiting is over. They are told once the window is lived. */
+  private due: Waiter[] = [];
+  private lastUnkept = 0;
   private lastAdmitted: SimTime = 0;
 
   constructor(
-    private readonly lab: LabSpec,
-    files: { readonly [path: string]: string } | undefined,
+    planned: Scenario,
+    private readonly steps: Step[] = [],
   ) {
-    this.distanceNs = Underlay.of(lab).lookaheadNs;
-    this.engines = new HostEngines(lab);
-    const sideEffects = new SideEffectLog(lab, (call) => (call < STEP_CALLS_FROM ? OWN_CLIENT : undefined));
-    this.workloads = new WorkloadRunner(lab, sideEffects);
-    this.files = new TypistFiles(files, lab.sharedFolders !== undefined);
+    super({ ...planned, steps });
   }
 
   /** Whether anybody waits for time to pass. */
   get isAwaited(): boolean {
-    return this.tasks.size > 0 || this.ended.length > 0;
+    return this.waiters.size > 0 || this.hasEnded;
   }
 
   /** Whether anybody is to be told something. */
   get hasEnded(): boolean {
-    return this.ended.length > 0;
+    return this.due.length > 0;
   }
 
   /** When what is asked for now reaches a node. */
   get soonest(): SimTime {
-    return Math.max(this.until + this.distanceNs, this.clock(), BOOT_NS);
+    return Math.max(this.now + this.distanceNs, this.clock(), BOOT_NS);
   }
 
-  /** Calls are numbered over the whole lab. */
-  nextCall(): number {
-    return ++this.calls;
+  /** Gives a step its place. It has yet to begin. */
+  add<Kind extends Step>(step: Kind, isKept = true): Call<Kind> {
+    const call = { step, index: isKept ? this.steps.push(step) - 1 : --this.lastUnkept, startedAt: NEVER };
+    if (isKept) this.kept.push(call);
+    this.unended.set(call.index, call);
+    return call;
   }
 
-  /** Admits what a client does, each at a moment of its own. */
+  type(call: Call<CommandStep>, author: Author, limitNs?: number): void {
+    const { step, index } = call;
+    const { lab } = this.scenario;
+    const at = (call.startedAt = Math.max(this.soonest, (step.workload && lab.startTimesFrom) ?? 0));
+    const head = { step, index, startedAt: at, firstAt: at, author, limitNs };
+    call.checked = inCalendarOf(lab, () => this.beginCommand(head)).checked;
+  }
+
+  /** Begins a checked workload whose clients are functions of the program. */
+  announce(call: Call<CommandStep>): void {
+    call.checked = this.beginWorkload(call.step, undefined, (call.startedAt = this.soonest));
+  }
+
+  /** Begins a fault or a lift. `leader` names a group's leader where no node has the group's clients. */
+  begin(call: Call, leader?: string): void {
+    this.beginOther(call.step, call.index, (call.startedAt = this.soonest), leader);
+  }
+
+  /** When a wait of `ns` that begins now is over. */
+  endOfWait(ns: number): SimTime {
+    return Math.max(this.now, this.clock()) + ns;
+  }
+
+  /** The moment for the program to ask for a step that is to begin at `at`. */
+  askAt(at: SimTime): SimTime {
+    return at === NEVER ? at : at - this.distanceNs;
+  }
+
+  /** What a step has come to so far. One that goes on has no end, and a checked workload has its history until now. */
+  resultOf({ step, index, startedAt, result, checked }: Call, isInterrupted = false): StepResult {
+    if (result !== undefined) return result;
+    const stdout = checked?.run.historyText(isInterrupted) ?? '';
+    const head = { step, index, startedAt, stdout, stderr: '', complaints: [], exit: stdout === '' ? -1 : 0 };
+    return checked ? { ...head, endedAt: this.now, ...this.circumstancesOf(checked) } : { ...head, endedAt: NEVER };
+  }
+
+  /** Those of all steps that have begun. */
+  resultsSoFar(): StepResult[] {
+    return this.kept.filter(({ startedAt }) => startedAt < NEVER).map((call) => this.resultOf(call));
+  }
+
+  /** Ends a wait, or a checked workload whose clients are not to read any more. */
+  close(call: Call, result: Partial<StepResult> = {}, isInterrupted = false): void {
+    if (call.checked !== undefined) this.finalReads.end(call.checked, this.now);
+    this.report({ ...this.resultOf(call, isInterrupted), endedAt: this.now, ...result });
+  }
+
+  /** Numbers a call of a client with a socket. */
+  nextClientCall(): number {
+    const call = this.nextCall();
+    this.workloads.sideEffects.claim(call, OWN_CLIENT);
+    return call;
+  }
+
+  /** Admits what such a client does, each at a moment of its own. */
   admit(node: number, body: AnyRecord): void {
     this.lastAdmitted = Math.max(this.soonest, this.lastAdmitted + 1);
-    this.order({ node, at: this.lastAdmitted, body });
-  }
-
-  /** Types a line; `end` hears what came of it, or of nothing when it took longer than `limitNs`. */
-  type(node: number, line: string, author: Author, limitNs: number, end: Task['end'], detachment?: Detachment): void {
-    const at = this.soonest;
-    const open = () =>
-      openSession(
-        line,
-        () => {
-          this.workloads.sideEffects.claim(this.nextCall(), author);
-          return this.calls;
-        },
-        true,
-        this.engines.profileOf(node).api,
-        this.files.on(node),
-      );
-    const session = detachment === undefined ? open() : new ResumedClients(detachment.run, open);
-    const task: Task = { endsAt: at + limitNs, session, node, end, ...detachment };
-    this.tasks.add(task);
-    inCalendarOf(this.lab, () => this.goOn(task, session.start(at), at));
+    this.orders.add({ node, at: this.lastAdmitted, body });
   }
 
   /** Gives every host the images of an archive, in base64, as `docker load` does. */
   loadImages(content: string): void {
-    const query = { quiet: '1', ...(hasRealImages(this.lab.images) ? { simulated: '1' } : {}) };
-    this.lab.nodes.forEach(({ kind }, node) => {
-      if (kind === 'host')
-        this.order({
-          node,
-          at: BOOT_NS,
-          body: recordOf(hostInputs, {
-            type: 'ApiCalled',
-            call: this.nextCall(),
-            line: '',
-            request: { method: 'POST', path: '/images/load', query, body: null, content },
-          }),
-        });
+    const { images, nodes } = this.scenario.lab;
+    const query = { quiet: '1', ...(hasRealImages(images) ? { simulated: '1' } : {}) };
+    const request = { method: 'POST', path: '/images/load', query, body: null, content };
+    nodes.forEach(({ kind }, node) => {
+      if (kind !== 'host') return;
+      const body = recordOf(hostInputs, { type: 'ApiCalled', call: this.nextCall(), line: '', request });
+      this.orders.add({ node, at: BOOT_NS, body });
     });
   }
 
-  /** Orders the same of every node; `end` is called once all have got it. */
-  orderEverybody(bodies: readonly AnyRecord[], end: () => void): void {
-    const at = this.soonest;
-    for (const body of bodies) this.lab.nodes.forEach((_, node) => this.order({ node, at, body }));
-    this.tasks.add({ endsAt: at + 1, node: 0, end });
-  }
-
-  /** Gives `end` the rules for the member that leads now. `leader` names it where no node has the group's clients. */
-  aimAtLeader(step: FaultStep, leader: string | undefined, end: (rules: FaultStep['rules']) => void): void {
-    const question = new LeaderFaults(this.lab);
-    let aimed: FaultStep | undefined;
-    const take = (node: number, report: AnyRecord): void => {
-      aimed ??= question.take(node, { ...report, ...(leader !== undefined && { leader }) })?.step;
-    };
-    this.leaderQuestions.add(take);
-    for (const order of question.ask(step, 0, this.soonest)) this.order(order);
-    this.tasks.add({
-      endsAt: this.soonest + 1,
-      node: 0,
-      end: () => {
-        this.leaderQuestions.delete(take);
-        end(aimed?.rules ?? []);
-      },
-    });
-  }
-
-  wait(ns: number, end: () => void): void {
-    this.tasks.add({ endsAt: Math.max(this.until, this.clock()) + ns, node: 0, end });
-  }
-
-  /** Waits `ns` at most. `isDone` is asked after each window, and by `finishDue`. */
-  waitUntil(isDone: () => boolean, ns: number, end: () => void): void {
-    this.tasks.add({ endsAt: Math.max(this.until, this.clock()) + ns, node: 0, isDone, end });
+  /** `dueAt` is asked after each window, and by `finishDue`. */
+  waitFor(dueAt: Waiter['dueAt'], end: Waiter['end']): void {
+    this.waiters.add({ dueAt, end });
   }
 
   finishDue(): void {
-    for (const task of this.tasks) if (task.endsAt <= this.until || task.isDone?.()) this.finish(task, undefined);
+    for (const waiter of this.waiters) {
+      const at = waiter.dueAt();
+      if (at > this.livedUntil) continue;
+      this.now = Math.max(this.now, at);
+      this.waiters.delete(waiter);
+      this.due.push(waiter);
+    }
   }
 
   /** Nobody will live on: those who still wait are told so. */
   abandon(): void {
-    for (const task of [...this.tasks]) this.finish(task, undefined);
+    this.due.push(...this.waiters);
+    this.waiters.clear();
     this.tell();
   }
 
   /** Tells those whose waiting is over; whether there was anybody. */
   tell(): boolean {
-    const { ended } = this;
-    this.ended = [];
-    for (const end of ended) end();
-    return ended.length > 0;
+    const { due } = this;
+    this.due = [];
+    for (const { end } of due) end();
+    return due.length > 0;
   }
 
-  nextAt(): SimTime {
-    return this.inputs[0]?.at ?? NEVER;
-  }
-
-  wakeAt(): SimTime {
-    let at = NEVER;
-    for (const { endsAt } of this.tasks) if (endsAt < at) at = endsAt;
+  override wakeAt(): SimTime {
+    let at = super.wakeAt();
+    for (const { dueAt } of this.waiters) at = Math.min(at, dueAt());
     return at;
   }
 
-  wake(now: SimTime): void {
-    this.windowEnded(now);
-  }
-
-  take(until: SimTime): readonly Order[] {
-    let count = 0;
-    while (count < this.inputs.length && this.inputs[count]!.at < until) count++;
-    return this.inputs.splice(0, count);
-  }
-
-  observe(node: number, record: HistoryRecord): void {
-    this.engines.observe(node, record.body);
-    this.workloads.observe(node, record);
-    if (isRecord(hostEvents, record.body, 'LeaderReported'))
-      for (const take of this.leaderQuestions) take(node, record.body);
-    if (isOfHostFiles(record.body)) {
-      this.files.changed(node, hostFileChange(record.body)!);
-      return;
-    }
-    const { call } = record.body as unknown as { call: number };
-    const task = this.taskOfCall.get(call);
-    if (task?.session === undefined) {
-      this.heard?.push({ node, record });
-      return;
-    }
-    if (isLastAnswer(record)) this.taskOfCall.delete(call);
-    const at = record.at + this.distanceNs;
-    this.goOn(task, task.session.answered(record.body, at), at);
-  }
-
-  windowEnded(until: SimTime): void {
-    if (until > this.until) this.until = until;
+  override windowEnded(until: SimTime): void {
+    super.windowEnded(until);
+    this.now = Math.max(this.now, this.livedUntil - this.distanceNs);
     this.finishDue();
   }
 
   /** Whoever has been answered goes on before any more time passes. */
   done(): boolean {
-    return this.ended.length > 0 || this.tasks.size === 0;
+    return this.hasEnded || this.waiters.size === 0;
   }
 
-  private goOn(task: Task, calls: readonly PendingCall[], at: SimTime): void {
-    calls.forEach(({ call, body, afterNs = 0 }, place) => {
-      this.taskOfCall.set(call, task);
-      this.order({ node: task.node, at: at + place + afterNs, body });
-    });
-    if (task.session?.result !== undefined) this.finish(task, task.session.result);
+  stepsEndAt(): SimTime {
+    return this.endedAt;
   }
 
-  private finish(task: Task, result: CommandResult | undefined): void {
-    if (result !== undefined) task.ended?.(result);
-    if (!this.tasks.delete(task)) return;
-    for (const [call, owner] of this.taskOfCall) if (owner === task && !task.ended) this.taskOfCall.delete(call);
-    this.ended.push(() => task.end(result));
+  upcoming(): readonly [readonly string[] | undefined, SimTime] {
+    return this.resets.size === 0 ? [undefined, NEVER] : [[...this.resets.keys()], Math.max(...this.resets.values())];
   }
 
-  /** Kept in order of time; equal moments in the order in which they were given. */
-  order(order: Order): void {
-    let place = this.inputs.length;
-    while (place > 0 && this.inputs[place - 1]!.at > order.at) place--;
-    this.inputs.splice(place, 0, order);
+  protected override hearOther(node: number, record: HistoryRecord): void {
+    this.heard?.push({ node, record });
+  }
+
+  protected commandEnded(_running: unknown, result: StepResult): void {
+    this.report(result);
+  }
+
+  protected override report(result: StepResult): void {
+    const call = this.unended.get(result.index);
+    if (call !== undefined) call.result = result;
+    this.unended.delete(result.index);
   }
 }

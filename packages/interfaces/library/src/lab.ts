@@ -1,27 +1,31 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
-import type { Author } from '@netreel/world';
-import { type AnyRecord, NEVER, type SimTime, recordOf } from '@netreel/sim';
+import { NEVER, type SimTime, isClusterHost } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { hostInputs, serviceNamesOf } from '@netreel/host';
-import { type CheckOutcome, type DoubtSources, doubtLines, traceAt } from '@netreel/lab';
+import { serviceNamesOf } from '@netreel/host';
+import { type CheckOutcome, type DoubtedRun, doubtLines, traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
+import { StepReader, faultShape } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
+import type { FaultStep } from '@netreel/world';
 import type { Driver } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import { doubtAboutTest } from './evidence.js';
 import { CheckFailed, CommandFailed, type FailurePlace, type Result } from './failures.js';
-import { readFault } from './fault.js';
-import type { Fault } from './fault-type.js';
 import type { HistoryOperation } from './history.js';
-import { Host } from './host.js';
+import { type CommandOptions, Host } from './host.js';
 import type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
-import type { PlannedLab } from './options.js';
+import { type Measurement, type Measures, type WorkloadFigures, measureSoFar } from './measure.js';
+import { type PlannedLab, warn } from './options.js';
+import { TestSource, asWritten, knownIn } from './read-options.js';
 import type { Recording } from './recording.js';
+import { HEAD, Steps } from './steps.js';
 import type { RunningTest } from './test-runner.js';
 import { type Trace, inMilliseconds } from './trace.js';
-import type { WorkloadOptions } from './workload.js';
+import type { Fault } from './types/fault.js';
+import type { CommandsOptions, LoadOptions, WorkloadOptions } from './types/workload.js';
+import type { CommandRun } from './workload.js';
 import { Workloads } from './workloads/workloads.js';
 
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
@@ -34,10 +38,10 @@ export class Lab implements AsyncDisposable {
   private readonly faults = new Map<string, SimTime>();
   /** What somebody may still wait for. */
   private readonly pending = new Set<{ readonly promise?: Promise<unknown> }>();
-  /** With the host of outside services. */
+  /** With the router, and the host of outside services. */
   private readonly allHosts: readonly Host[];
+  private readonly steps: Steps;
   private readonly workloads: Workloads;
-  private hasEnded = false;
   private hasTraced = false;
   private faultCount = 0;
   private ending: Promise<void> | undefined;
@@ -50,32 +54,27 @@ export class Lab implements AsyncDisposable {
     private readonly test: RunningTest,
     private readonly isSearched: boolean,
   ) {
-    this.allHosts = planned.lab.nodes
-      .map((node, index) => ({ ...node, index }))
-      .filter(({ kind }) => kind === 'host')
-      .sort((a, b) => a.address - b.address)
-      .map(
-        ({ name, index }) =>
-          new Host(name, {
-            type: (line, { within, resets }) =>
-              this.workloads.aroundCommand(resets, (author) => this.type(index, line, author, within)),
+    const { nodes } = planned.lab;
+    this.allHosts = nodes.flatMap(({ name, kind }, node) =>
+      kind === 'overlay'
+        ? []
+        : new Host(name, {
+            type: (line, options) => this.type(name, line, options),
             failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
             watched: (work) => this.watched(work),
-            now: () => this.driver.operator.until,
-            socket: () => this.socketOf(index),
+            now: () => driver.operator.now,
+            socket: () => this.socketOf(node),
           }),
-      );
-    const outsideHost = planned.lab.nodes.find(({ isOutside }) => isOutside)?.name;
-    this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
-    this.workloads = new Workloads({
-      report: ({ failure, plan, since }) => failure && this.errorOf(failure, [plan], since),
-      doubtSources: () => this.doubtSources,
-      seed: this.seed,
-      driver,
-      limitNs: planned.limitNs,
-      pass: (ns) => this.pass(ns),
-      faultEnds: () => [...this.faults.values()].filter((end) => end > driver.operator.until),
-      nodeOf: (host) => planned.lab.nodes.findIndex(({ name }) => name === this.host(host).name),
+    );
+    this.hosts = nodes
+      .filter(isClusterHost)
+      .sort((a, b) => a.address - b.address)
+      .map(({ name }) => this.host(name));
+    this.steps = new Steps(driver);
+    this.workloads = new Workloads(planned, driver, this.steps, {
+      errorOf: (check, plan, since) => this.errorOf(check, [plan], since),
+      soFar: () => this.soFar(),
+      faultEnds: () => [...this.faults.values()].filter((end) => end > driver.operator.now),
     });
   }
 
@@ -86,7 +85,7 @@ export class Lab implements AsyncDisposable {
 
   /** Milliseconds of virtual time since the start. */
   get now(): number {
-    return millisecondsOf(this.driver.operator.until);
+    return millisecondsOf(this.driver.operator.now);
   }
 
   /** Name of the recording: for `netreel map`, `why-lost`, `at`, `verify`, and {@link openRun}. */
@@ -94,7 +93,7 @@ export class Lab implements AsyncDisposable {
     return this.recording.run;
   }
 
-  /** A host by its name. Throws when there is none. */
+  /** A host by its name, or `router`, for a client outside of the hosts. Throws when there is none. */
   host(name: string): Host {
     const found = this.allHosts.find((host) => host.name === name);
     if (found !== undefined) return found;
@@ -106,7 +105,7 @@ export class Lab implements AsyncDisposable {
 
   /** The host of a service of the project or stack; `number` chooses among replicas. Throws when there is none. */
   hostOf(service: string, number = 1): Host {
-    const services = this.planned.deployment?.services ?? [];
+    const services = this.planned.compose?.services ?? [];
     const container = services.find(({ name }) => name === service)?.containers[number - 1];
     if (container !== undefined) return this.host(container.host);
     const slot = `${service}.${number}`;
@@ -129,30 +128,31 @@ export class Lab implements AsyncDisposable {
 
   /** Lets virtual time pass. */
   async wait(time: Duration): Promise<void> {
-    await this.workloads.wait(nanosecondsOf('wait', time));
+    await this.steps.wait(nanosecondsOf('wait', time));
   }
 
   /** Injects a fault; it is active on all nodes when the promise resolves. Throws for an invalid key or value. */
   async fault(words: Fault): Promise<HeldFault> {
     this.mustLive();
-    const step = readFault(words, `fault-${this.faultCount + 1}`, this.planned.lab, this.workloads.groups);
-    const id = words.id ?? `fault-${this.faultCount + 1}`;
-    const { operator } = this.driver;
-    if ((this.faults.get(id) ?? 0) > operator.until) {
+    const written = { id: `fault-${this.faultCount + 1}`, ...asWritten(faultShape, words, 'fault') };
+    const reader = new StepReader(new TestSource({}), { ...knownIn(this.planned.lab), groups: this.workloads.groups });
+    const [step] = reader.read([], { fault: written }) as [FaultStep];
+    const { id } = written;
+    if ((this.faults.get(id) ?? 0) > this.driver.operator.now) {
       throw new UserError(EXIT.wrong, `fault.id: fault ${id} already exists; lift it first`);
     }
     this.faultCount++;
-    const reads = this.workloads.beforeFault();
-    if (reads !== undefined) await reads;
-    const rules = step.leader === undefined ? step.rules : await this.workloads.aimAtLeader(step);
-    const until = step.forNs === undefined ? NEVER : operator.soonest + step.forNs;
-    this.faults.set(id, until);
-    await this.orderEverybody(
-      rules.map((rule) => recordOf(hostInputs, { type: 'FaultOrdered', rule: { ...rule, until } })),
-    );
+    this.faults.set(id, NEVER);
+    const begun = await this.steps.order(step, (group) => this.workloads.leaderOf(group));
+    const { rules = [], forNs = NEVER, isSkipped } = (begun?.step as FaultStep | undefined) ?? {};
+    if (begun !== undefined && rules.length === 0) {
+      const why = isSkipped ? 'a quiet period has covered its time' : `no leader of ${step.leader!.group} was known`;
+      warn(`fault ${id} hit nothing, since ${why}`);
+    }
+    this.faults.set(id, rules.length === 0 ? 0 : Math.min(NEVER, begun!.startedAt + forNs));
     const lift = async (): Promise<void> => {
-      if (this.ending !== undefined || !this.faults.delete(id)) return;
-      await this.orderEverybody(rules.map((rule) => recordOf(hostInputs, { type: 'FaultLifted', id: rule.id })));
+      if (this.ending === undefined && this.faults.delete(id))
+        await this.steps.order({ ...HEAD, kind: 'lift', ids: [id] });
     };
     return { id, lift, [Symbol.asyncDispose]: lift };
   }
@@ -169,14 +169,14 @@ export class Lab implements AsyncDisposable {
   private async askAgain<T>(ask: () => T | Promise<T>, { within, every = 1_000 }: Patience): Promise<T> {
     this.mustLive();
     const { operator } = this.driver;
-    const endsAt = operator.until + nanosecondsOf('within', within);
+    const endsAt = operator.now + nanosecondsOf('within', within);
     const apartNs = Math.max(nanosecondsOf('every', every), 1);
     for (;;) {
       const failure = await this.attempt(ask);
       if ('answer' in failure) return failure.answer;
-      if (operator.until >= endsAt) throw failure.error;
+      if (operator.now >= endsAt) throw failure.error;
       this.recording.forgive(failure.error);
-      await this.pass(Math.min(apartNs, endsAt - operator.until));
+      await this.driver.pass(Math.min(apartNs, endsAt - operator.now));
     }
   }
 
@@ -195,7 +195,7 @@ export class Lab implements AsyncDisposable {
       );
     }
     const ns = nanosecondsOf('within', within);
-    if (ns > 0) await this.pass(ns);
+    if (ns > 0) await this.driver.pass(ns);
     const tables = this.driver.tables();
     const complaint =
       typeof check === 'function' ? check(tables) : known!(0).complaint(tables, new Set(this.planned.lab.nodes.keys()));
@@ -215,7 +215,7 @@ export class Lab implements AsyncDisposable {
     }
     const parsed = readTarget(target);
     if (typeof parsed === 'string') throw new UserError(EXIT.wrong, `the target is not valid: ${parsed}`);
-    const at = this.driver.operator.until;
+    const at = this.driver.operator.now;
     this.hasTraced = true;
     const recorded = await this.recording.open();
     if (recorded === undefined) throw new UserError(EXIT.wrong, 'a lab of explore keeps no run to trace in');
@@ -223,15 +223,39 @@ export class Lab implements AsyncDisposable {
   }
 
   /**
-   * Runs concurrent clients, checks their history, and returns it, with times in milliseconds. Throws
-   * {@link CheckFailed} with the operations that contradict each other. To inject faults meanwhile, await it together
-   * with them in `Promise.all`.
+   * Sends requests, and returns their figures. Throws {@link CheckFailed} if they miss their `availability`, or if
+   * there is none and no request succeeds. To inject faults meanwhile, await it together with them in `Promise.all`.
    */
-  workload(options: WorkloadOptions): Promise<readonly HistoryOperation[]> {
+  workload(options: LoadOptions): Promise<WorkloadFigures>;
+  /** Runs test commands, and returns their runs. Throws {@link CheckFailed} for one that has failed. */
+  workload(options: CommandsOptions): Promise<readonly CommandRun[]>;
+  /**
+   * Runs concurrent clients, checks their history, and returns it, with times in milliseconds. Throws
+   * {@link CheckFailed} with the operations that contradict each other.
+   */
+  workload(options: WorkloadOptions): Promise<readonly HistoryOperation[]>;
+  workload(options: WorkloadOptions): Promise<unknown> {
     return this.watched(async () => {
       this.mustLive();
-      return (await this.workloads.run(options)).history;
+      return await this.workloads.run(options);
     });
+  }
+
+  /**
+   * Takes measures of the lab so far, such as `{ outage: { workload: 'visits', take: 'longest-gap' } }`. No virtual
+   * time passes. Throws {@link CheckFailed} if one is outside its bounds, or undecided.
+   */
+  async measure(measures: Measures): Promise<readonly Measurement[]> {
+    this.mustLive();
+    const { figures, failure, warnings } = await measureSoFar(
+      measures,
+      this.soFar(),
+      this.driver.operator.now,
+      this.recording,
+    );
+    if (failure !== undefined) throw this.errorOf(failure, []);
+    warnings.forEach(warn);
+    return figures;
   }
 
   /**
@@ -252,13 +276,8 @@ export class Lab implements AsyncDisposable {
   private async close(): Promise<void> {
     // A line in the background ends with the lab, and that is no mistake of the test.
     for (const { promise } of this.pending) promise?.catch(() => undefined);
-    const late = this.workloads.needFinalReads
-      ? await this.workloads.finish().then(
-          () => undefined,
-          (error: Error) => error,
-        )
-      : undefined;
-    this.hasEnded = true;
+    const finalReads = this.workloads.finish()?.catch((error: Error) => error);
+    const late = finalReads && (await finalReads);
     const closed = await this.driver.close();
     const [failure = late ?? this.lackOfEvidence()] = this.driver.failedAssertions.map(
       ({ name, detail, at = closed.until }) =>
@@ -268,12 +287,14 @@ export class Lab implements AsyncDisposable {
     if (failure !== undefined) throw failure;
   }
 
-  private get doubtSources(): DoubtSources {
-    return { caveats: this.driver.caveats, isDisturbed: this.isSearched, isProbed: this.hasTraced };
+  private soFar(): DoubtedRun {
+    const { operator, caveats } = this.driver;
+    const sources = { caveats, isDisturbed: this.isSearched, isProbed: this.hasTraced };
+    return { ...sources, scenario: operator.scenario, results: operator.resultsSoFar() };
   }
 
   private lackOfEvidence(): CheckFailed | undefined {
-    const check = this.recording.hasFailures ? undefined : doubtAboutTest(this.doubtSources);
+    const check = this.recording.hasFailures ? undefined : doubtAboutTest(this.soFar());
     const error = check && this.errorOf(check, []);
     // A search counts its undecided runs itself.
     return this.isSearched ? undefined : error;
@@ -288,18 +309,17 @@ export class Lab implements AsyncDisposable {
     return error;
   }
 
-  private async type(node: number, line: string, author: Author, within: Duration | undefined): Promise<Result> {
+  private async type(host: string, command: string, { within, resets, title = '' }: CommandOptions): Promise<Result> {
     this.mustLive();
-    if (typeof line !== 'string') throw new UserError(EXIT.wrong, `expected a shell command, not ${typeof line}`);
-    const limitNs = within === undefined ? this.planned.limitNs : nanosecondsOf('within', within);
-    const result = await this.driver.ask<Omit<Result, 'at'> | undefined>((operator, end) =>
-      operator.type(node, line, author, limitNs, end),
-    );
-    if (result === undefined && this.hasEnded) {
-      throw new UserError(EXIT.wrong, `the lab ended before this command did: ${line}`);
-    }
-    const { exit, stdout, stderr } = result ?? { exit: -1, stdout: '', stderr: '' };
-    return { exit, stdout, stderr, at: this.now };
+    if (typeof command !== 'string') throw new UserError(EXIT.wrong, `expected a shell command, not ${typeof command}`);
+    if (/^\s*docker(\s|$)/.test(command)) mustHaveDocker(host);
+    const limitNs = within === undefined ? undefined : nanosecondsOf('within', within);
+    if (resets !== undefined) await this.workloads.reset(resets);
+    const step = { ...HEAD, kind: 'command', title, host, command, background: false } as const;
+    const result = await this.steps.command({ ...step, ...(resets && { resets }) }, limitNs);
+    if (result === undefined) throw new UserError(EXIT.wrong, `the lab ended before this command did: ${command}`);
+    const { exit, stdout, stderr, endedAt } = result;
+    return { exit, stdout, stderr, at: millisecondsOf(endedAt + 1) };
   }
 
   private watched<T>(work: () => Promise<T>): Promise<T> {
@@ -318,19 +338,8 @@ export class Lab implements AsyncDisposable {
 
   private async socketOf(node: number): Promise<string> {
     this.mustLive();
+    mustHaveDocker(this.planned.lab.nodes[node]!.name);
     return this.driver.socketOf(node);
-  }
-
-  private async pass(ns: number): Promise<void> {
-    this.mustLive();
-    if (!Number.isSafeInteger(this.driver.operator.until + ns)) {
-      throw new UserError(EXIT.wrong, 'a lab runs for 104 days at most');
-    }
-    await this.driver.ask<void>((operator, end) => operator.wait(ns, end));
-  }
-
-  private async orderEverybody(bodies: readonly AnyRecord[]): Promise<void> {
-    await this.driver.ask<void>((operator, end) => operator.orderEverybody(bodies, end));
   }
 
   private async attempt<T>(ask: () => T | Promise<T>): Promise<{ readonly answer: T } | { readonly error: unknown }> {
@@ -349,11 +358,11 @@ export class Lab implements AsyncDisposable {
     return failure;
   }
 
-  private place(since = this.driver.operator.until): FailurePlace {
+  private place(since = this.driver.operator.now): FailurePlace {
     return {
       seed: this.seed,
       since,
-      now: this.driver.operator.until,
+      now: this.driver.operator.now,
       again: this.test.command,
       run: this.run,
       isRepeatable: this.planned.lab.ownPrograms === undefined,
@@ -361,6 +370,10 @@ export class Lab implements AsyncDisposable {
   }
 
   private mustLive(): void {
-    if (this.hasEnded) throw new UserError(EXIT.wrong, 'the lab has ended');
+    if (this.driver.isClosed) throw new UserError(EXIT.wrong, 'the lab has ended');
   }
+}
+
+function mustHaveDocker(host: string): void {
+  if (host === 'router') throw new UserError(EXIT.wrong, 'the router is a machine without Docker; use a host');
 }

@@ -1,70 +1,37 @@
 // Measures as tests write and get them.
 
-/** What a measure has found: one of `value`, `series` and `missing`. */
-export interface Measurement {
-  readonly name: string;
-  /** `s`, `B`, `bit/s`, `1/s`, `%` or your own word; empty for a count. */
-  readonly unit: string;
-  readonly value?: number;
-  /** The number of requests, answers or printed numbers behind `value`. */
-  readonly samples?: number;
-  /** The 95 % confidence interval of a mean, deviation, percentile, rate or share. An end that is null is open. */
-  readonly interval?: readonly [low: number | null, high: number | null];
-  /** Why the figure has a caveat of the kind `uncertain`. */
-  readonly doubt?: 'timeouts' | 'rises' | 'falls' | 'few-samples';
-  /** Pairs of virtual time and value. */
-  readonly series?: readonly (readonly [seconds: number, value: number])[];
-  /** Why it found nothing. */
-  readonly missing?: string;
-  /** The number of failed requests that a latency leaves out. */
-  readonly leftOut?: number;
-  /** The number of all requests in the measure's time, if some are left out. */
-  readonly outOf?: number;
-  /** The title of a plot that it shares with other measures. */
-  readonly plot?: string;
-  /** Of the numbers in an output behind a statistic: up to 101, each with the percentage that is no greater. */
-  readonly distribution?: {
-    readonly count: number;
-    readonly shares: readonly (readonly [value: number, percent: number])[];
-    /** Of more than 100 numbers: the greatest fifth, in finer steps. */
-    readonly tail?: readonly (readonly [value: number, percent: number])[];
-  };
-  /** The measure's key `label`. */
-  readonly label?: string;
-}
+import { type CheckOutcome, type DoubtedRun, figuresOf, measureRecorded, withDoubts } from '@netreel/lab';
+import { checked, measuresShape, readMeasures } from '@netreel/scenario';
+import type { SimTime } from '@netreel/sim';
+import { type Measurement, hasPassed } from '@netreel/views';
+import { TestSource, asWritten } from './read-options.js';
+import type { Recording } from './recording.js';
+import type { MeasureOptions } from './types/measure.js';
 
-/** The figures of a workload that came to its end. */
-export interface WorkloadFigures {
-  readonly name: string;
-  readonly sent: number;
-  readonly answered: number;
-  readonly failures: number;
-  readonly answersPerSecond: number;
-  /** The longest time without an answer. */
-  readonly longestGapSeconds: number;
-  /** Of the answered requests; absent if there are none. */
-  readonly latencySeconds?: Readonly<Record<'min' | 'mean' | 'p50' | 'p90' | 'p95' | 'p99' | 'max', number>>;
-}
-
-/** What one host sent to another. The links, the delay, the rate and the loss are those of the scenario's underlay. */
-export interface Way {
-  readonly from: string;
-  readonly to: string;
-  /** Of the path that most packets took. A link that has only a latency is listed only in a lab with switches. */
-  readonly links: readonly string[];
-  /** The number of further paths that packets took. */
-  readonly otherPaths?: number;
-  /** One way, without queues and faults; of a trace, the mean. */
-  readonly delaySeconds: number;
-  /** The lowest on the path. */
-  readonly bitsPerSecond?: number;
-  readonly lossPercent: number;
-  /** What arrived. */
-  readonly packets: number;
-  readonly bytes: number;
-  /** The packets that links and faults dropped. */
-  readonly drops: number;
-}
+export type { Measurement, Way, WorkloadFigures } from '@netreel/views';
 
 /** Measures by name, each with the keys that it has under `measure` in a scenario. */
-export type Measures = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+export type Measures = Readonly<Record<string, MeasureOptions>>;
+
+/**
+ * Takes measures of a lab that lives on. `warnings` say why a figure may be wrong.
+ * @internal
+ */
+export async function measureSoFar(
+  wanted: Measures,
+  soFar: DoubtedRun,
+  endsAt: SimTime,
+  { journal, run }: Recording,
+): Promise<{ figures: readonly Measurement[]; failure: CheckOutcome | undefined; warnings: string[] }> {
+  const source = new TestSource({});
+  const written = checked(source, ['measure'], measuresShape, asWritten(measuresShape, wanted, 'measure'));
+  const scenario = { ...soFar.scenario, measures: readMeasures(source, written, soFar.scenario, true) };
+  const measuring = await measureRecorded(scenario, journal, run);
+  const taken = await figuresOf(measuring, { scenario, results: soFar.results, endsAt, caveats: [] }, journal, run);
+  const checks = withDoubts(taken.checks, soFar).slice(0, taken.checks.length);
+  return {
+    figures: taken.measures ?? [],
+    failure: checks.find((check) => !hasPassed(check)),
+    warnings: (taken.caveats ?? []).map(({ subjects, detail }) => `${subjects.join(', ')}: ${detail}`),
+  };
+}

@@ -2,12 +2,14 @@
 
 import { dockerWords } from '@netreel/host';
 import { measureLater, mustHaveReached, openRun as openRecorded, pastHost, withRun } from '@netreel/lab';
+import { measuresShape } from '@netreel/scenario';
 import { NEVER } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { type PastHost, askDocker, askShell } from '@netreel/views';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import { type Result, failedChecks } from './failures.js';
 import type { Measurement, Measures } from './measure.js';
+import { asWritten } from './read-options.js';
 import { nearestPlaces } from './recording.js';
 import type { Tables } from './tables.js';
 
@@ -50,7 +52,7 @@ export function openRun(run: string): RecordedRun {
 }
 
 async function measureIn(reference: string, wanted: Measures): Promise<readonly Measurement[]> {
-  const text = JSON.stringify(wanted, (_, value: unknown) => (value instanceof RegExp ? String(value) : value));
+  const text = JSON.stringify(asWritten(measuresShape, wanted, 'measure'));
   const { measures = [], checks } = await withRun(
     nearestPlaces(),
     {},

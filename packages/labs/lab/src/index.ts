@@ -139,7 +139,9 @@ export { machineChanges, machineFacts, machineFor, realImagesObstacle } from './
 export { endOfFault } from './fault-span.js';
 export { type FailureKind, withoutStepNumber } from './outcome.js';
 export { nameOf as stepNameOf } from './outcome.js';
-export { measureLater } from './record/measure-later.js';
+export { figuresOf, measureLater } from './record/measure-later.js';
+export { measureRecorded } from './record/evaluate-measures.js';
+export { type EvaluatedWorkload, evaluateWorkload } from './record/evaluate-workload.js';
 export { markAsClone } from './past/clone-start.js';
 export { type Observed, observedAt, unreproducedCaveats } from './past/observed.js';
 export { CHANGE_KIND, type Replayed, keepStory, replayedOf } from './past/replayed.js';

@@ -1,4 +1,4 @@
-export { problemsOf } from './checked.js';
+export { checked, problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
@@ -32,10 +32,10 @@ export { type DateQuestion, type ProjectLayout, type ShareFolders, type WantedFo
 export { didYouMean } from './similar.js';
 export { readBandwidth, readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
-export { UPLOAD_PREFIX, type WrittenFile } from './workloads/upload-shape.js';
+export { UPLOAD_PREFIX, type WrittenFile, readUpload } from './workloads/upload-shape.js';
 export { testCommand } from './workloads/test-workload.js';
 export { mediaTypeOf } from './workloads/media-type.js';
-export { readTextFile } from './text-file.js';
+export { isAbsent, readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';
 export { type ExploreShape, exploreShape } from './explore-shape.js';
 export { composeFiles } from './compose/carry.js';
@@ -45,7 +45,7 @@ export { composeFileIn, isFolder, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { OUTSIDE_HOST } from './outside/containers.js';
 export { withFinalReads } from './workloads/final-reads.js';
-export { hasOperations, readCheckedWorkload, readRequests } from './workloads/shape.js';
+export { availabilityShape, hasOperations, readRequests, workloadShape } from './workloads/shape.js';
 export {
   type Acceptance,
   DRILL_FAULT_NAMES,
@@ -90,7 +90,7 @@ export type { Backup } from './backup-shape.js';
 export { NOT_FOUND_LOG, PROJECT_COPIES, SCRIPT_LOG, enterProjectLine } from './compose/script-folder.js';
 export { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
 export { recordName } from './record-name.js';
-export { measuresNetwork, readLaterMeasures } from './measure/read.js';
+export { measuresNetwork, readLaterMeasures, readMeasures } from './measure/read.js';
 export { amountOf, valueBetween } from './bisection.js';
 export { isRamp } from './spelling.js';
 export { type Combination, type Sweep, combinationsOf, ignoredExperiment, sweptValues } from './sweep.js';
@@ -98,5 +98,8 @@ export { evidenceKeys } from './evidence-shape.js';
 export { changeKeys } from './changes-shape.js';
 export { hasCommands, writtenTurn } from './workloads/commands-shape.js';
 export { StepReader } from './read-step.js';
-export { faultStepOf } from './faults/step.js';
+export { fromOptions } from './options.js';
+export { measuresShape } from './measure/shape.js';
+export { readAvailability } from './read-check.js';
+export { scenarioShape } from './shape.js';
 export { scheduleStepOf } from './schedule-step.js';

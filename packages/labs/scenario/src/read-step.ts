@@ -1,6 +1,7 @@
 // One step of a scenario: a host's name with a command, or a word that says what else is done.
 
 import { flawOfLine } from '@netreel/host';
+import type { ClientsPlan } from '@netreel/load';
 import type { CommandStep, Deployment, Expectation, Group, Step } from '@netreel/world';
 import { EXIT } from '@netreel/errors';
 import { type Path, checked, withoutUndefined } from './checked.js';
@@ -40,6 +41,12 @@ interface Head {
   readonly at?: number;
 }
 
+interface ReadWorkload {
+  readonly step: CommandStep;
+  /** Of a workload with operations. */
+  readonly plan: ClientsPlan | undefined;
+}
+
 type Act = (path: Path, head: Head, value: unknown, options: Options) => Step[];
 
 /** Options that not every step has. */
@@ -59,7 +66,7 @@ export class StepReader {
   /** Of the workloads so far. */
   private readonly groups: Group[];
   /** Hosts of the containers that were made by name so far. */
-  private readonly containers = new Map<string, string>();
+  readonly containers = new Map<string, string>();
 
   /** Names of the workloads so far. */
   readonly workloads = new Set<string>();
@@ -144,7 +151,7 @@ export class StepReader {
       checks: readChecks(this.source, path, checked(this.source, path, checkList, value)) }],
     together: (path, head, value) => this.together(path, head, value),
     upgrade: (path, head, value) => this.upgrades(path, head, value),
-    workload: (path, head, value) => [this.workload(path, head, value)],
+    workload: (path, head, value) => [this.workload(path, head, value).step],
     visit: (path, head, value, { within }) =>
       [{ ...this.visit(path, head, value), ...(within && { withinNs: within }) }],
     reachable: (path, head, value, options) => this.reached(path, head, value, options, true),
@@ -251,7 +258,12 @@ export class StepReader {
     });
   }
 
-  private workload(path: Path, head: Head, value: unknown): Step {
+  /** The workload of a test. If it has operations, its clients stay to the end of the lab, under `recordName`. */
+  readWorkload(value: unknown, recordName?: string): ReadWorkload {
+    return this.workload(['workload'], { line: 0, title: '' }, value, recordName);
+  }
+
+  private workload(path: Path, head: Head, value: unknown, recordName?: string): ReadWorkload {
     const workload = checked(this.source, path, workloadShape,
       hasCommands(value) ? { ...COMMANDS_DEFAULTS, ...value as object } : value);
     if (this.workloads.has(workload.name)) {
@@ -261,15 +273,15 @@ export class StepReader {
     Object.assign(this.secrets, secretsOf(this.source, path, workload));
     const isPoisson = poissonWorkloadsOf(this.measures).includes(workload.name)
       && ownTimingOf(workload) === undefined;
-    const usual = hasOperations(workload) ? { calibrate: true }
+    const usual = hasOperations(workload) ? { calibrate: true, recordName }
       : isPoisson && { arrivals: 'poisson' as const };
-    const step = { ...head, ...workloadStep(this.source, path, { ...usual, ...workload },
+    const { plan, ...step } = { ...head, ...workloadStep(this.source, path, { ...usual, ...workload },
       (under, name) => this.placed([...path, ...under], name)) };
     if (hasOperations(workload)) this.checkedWorkloads.push(workload.name);
-    if (workload.group === undefined) return step;
+    if (workload.group === undefined) return { step, plan };
     const group = { name: workload.group.name, members: workload.group.members };
     this.groups.push(group);
-    return { ...step, workload: { ...step.workload!, group } };
+    return { step: { ...step, workload: { ...step.workload!, group } }, plan };
   }
 
   private visit(path: Path, head: Head, value: unknown): CommandStep {
@@ -313,9 +325,11 @@ export class StepReader {
 
   /** `web`, `host1/web`, a service of the Compose project, or `host1` for the host itself. */
   private placed(path: Path, name: string): readonly [host: string, container: string] {
-    if (this.known.hosts.includes(name) || name === ROUTER) return [name, ''];
+    const { hosts, outsideHost } = this.known;
+    const isHost = (each: string): boolean => hosts.includes(each) || each === outsideHost;
+    if (isHost(name) || name === ROUTER) return [name, ''];
     const [host, container] = name.split('/');
-    if (container !== undefined && this.known.hosts.includes(host!)) return [host!, container];
+    if (container !== undefined && isHost(host!)) return [host!, container];
     const found = this.containers.get(name);
     if (found !== undefined) return [found, name];
     const [, service, number = '1'] = /^(.*?)(?:\.(\d+))?$/s.exec(name)!;

@@ -40,5 +40,3 @@ export const programInputs = defineRecords({
   ProgramWrote: { number: 1310, fields: { program: 'int', stream: 'text', text: 'text' } },
   ProgramEnded: { number: 1311, fields: { program: 'int', status: 'int' } },
 });
-
-export type ProgramInput = RecordOf<typeof programInputs>;

@@ -11,9 +11,6 @@ const isSent = (body: AnyRecord) =>
   || isRecord(interfaceInputs, body, 'InterfaceSent')
   || isRecord(interfaceInputs, body, 'InterfaceAsked');
 
-/** Whether a record holds what a real program sent. */
-export const isRealPayload = ({ body }: HistoryRecord): boolean => isSent(body);
-
 export function withoutPayload<R extends HistoryRecord>(record: R): R {
   const { body } = record;
   if (isRecord(underlayMessages, body, 'FrameCrossed') && !isOmitted(record)) {

@@ -2,7 +2,7 @@
 
 import { type Pauses, SECOND, type SimTime } from '@netreel/sim';
 
-/** When a command may run. `timeline.ts` draws by these rules, and `conductor.ts` keeps them. */
+/** When a command may run. `timeline.ts` draws by these rules, and `timeline-runner.ts` keeps them. */
 export const COMMAND_KINDS = ['first', 'parallel', 'serial', 'singleton', 'anytime', 'eventually', 'finally'] as const;
 
 export type CommandKind = (typeof COMMAND_KINDS)[number];

@@ -1,4 +1,4 @@
-// The times in which a scenario's faults rest: while a test command runs alone, and when a program has asked for it.
+// The times in which faults rest: while a test command runs alone, and when a program has asked for it.
 
 import { NEVER, type SimTime } from '@netreel/sim';
 import type { FaultStep } from '../scenario/spec.js';

@@ -1,4 +1,4 @@
-// The part of a scenario's operator that deals with test commands: it opens their sessions, wakes them, hears what
+// The part of an operator that deals with test commands: it opens their sessions, wakes them, hears what
 // programs say to their tester, and keeps the quiet periods.
 
 import {
@@ -14,7 +14,7 @@ import {
 import type { Running } from '../scenario/running-command.js';
 import type { Session } from '../scenario/session.js';
 import type { CommandStep, FaultStep, Step, StepResult } from '../scenario/spec.js';
-import { Conductor, type FaultControl } from './conductor.js';
+import { TimelineRunner, type FaultControl } from './timeline-runner.js';
 import { QuietPeriods } from './quiet-periods.js';
 import { RepeatedTests } from './repeated-tests.js';
 import { type CommandPort, CommandRunner } from './runner.js';
@@ -53,7 +53,7 @@ export class Tester implements FaultControl {
     const runner = new CommandRunner({ ...this.port, wasDown });
     if (test) return new RepeatedTests(test, lastsNs, runner, { kind: 'serial', run: command, host, container: '' });
     const newStream = (): RandomStream => new RandomStream(this.seedAt(at), `commands/${name}`);
-    return commands && new Conductor(commands, lastsNs, runner, this, newStream);
+    return commands && new TimelineRunner(commands, lastsNs, runner, this, newStream);
   }
 
   observe(node: number, { body, at: recordedAt }: HistoryRecord): void {
@@ -130,6 +130,6 @@ export class Tester implements FaultControl {
 /** What the result of a workload has of its test commands. */
 export function commandsOf(session: Session): Partial<StepResult> {
   if (session instanceof RepeatedTests) return { commands: session.commands };
-  if (!(session instanceof Conductor)) return {};
+  if (!(session instanceof TimelineRunner)) return {};
   return { commands: session.commands, ...(session.workAt !== undefined && { calibratedAt: session.workAt }) };
 }

@@ -1,4 +1,4 @@
-// Orders the final reads of a scenario's checked workloads, once its steps and its counted faults are over.
+// Orders the final reads of checked workloads, once the steps of a scenario or a test and its counted faults are over.
 // Reads around the commands before that show whether a command or a fault has changed the data.
 
 import { hostEvents } from '@netreel/host/records';
@@ -18,12 +18,14 @@ export interface RunningWorkload {
   orderedAt?: SimTime;
 }
 
-/** How far a scenario's steps have come. */
+/** How far the steps have come. */
 export interface Progress {
+  /** Further steps may follow those that are known, as in a test. */
+  readonly isOpenEnded?: boolean;
   /** When the last step is over; NEVER until that is known. */
   stepsEndAt(): SimTime;
-  /** The next step, and when the one before lets it start. That time is NEVER until it is known. */
-  upcoming(): readonly [step: Step | undefined, at: SimTime];
+  /** The workloads that the next step resets, and when the one before lets it start: NEVER until that is known. */
+  upcoming(): readonly [resets: readonly string[] | undefined, at: SimTime];
 }
 
 interface Gap {
@@ -74,14 +76,16 @@ export class FinalReadOrders {
     if (workload.step.workload!.calibrates) this.calibrating.push(workload.run);
   }
 
-  /** Returns what the workload's result has beside its output and its side effects. */
-  end(workload: RunningWorkload, at: SimTime): Partial<StepResult> {
-    const { run, step } = workload;
+  end(workload: RunningWorkload, at: SimTime): void {
     this.workloads.delete(workload);
-    run.calibratedAt ??= at;
+    workload.run.calibratedAt ??= at;
+  }
+
+  /** What the workload's result has beside its output and its side effects. */
+  timesOf({ run, step }: RunningWorkload): Partial<StepResult> {
     return {
       spentAt: { ...this.spentAt },
-      ...(step.workload!.calibrates && { calibratedAt: run.calibratedAt }),
+      ...(step.workload!.calibrates && run.calibratedAt !== undefined && { calibratedAt: run.calibratedAt }),
       ...(run.isEmbedded && { isEmbedded: true }),
       ...(run.readAt !== undefined && { readAt: run.readAt }),
     };
@@ -93,15 +97,17 @@ export class FinalReadOrders {
    */
   earliestStartOf(step: Step): SimTime {
     if (step.kind === 'command' && step.resets?.length)
-      return this.resetBy(step).length > 0 ? NEVER : this.lastBusyAt();
+      return this.named(step.resets).length > 0 ? NEVER : this.lastBusyAt();
     if (this.calibrating.length === 0 || !(step.kind === 'wait' || step.kind === 'fault')) return 0;
     const latest = Math.max(...this.calibrating.map(({ calibratedAt = NEVER }) => calibratedAt));
     return Math.min(NEVER, latest + Underlay.of(this.scenario.lab).lookaheadNs);
   }
 
-  /** No step runs at this time, and the one with the index `next` follows. */
-  noteGap(at: SimTime, next: number): void {
-    if (this.idleAt(at).length > 0) this.gaps.push({ at, next });
+  /** No step runs at this time, and the one with the index `next` follows. Returns the workloads that may read. */
+  noteGap(at: SimTime, next: number): RunningWorkload[] {
+    const idle = this.idleAt(at);
+    if (idle.length > 0) this.gaps.push({ at, next });
+    return idle;
   }
 
   /** Whether an order would be due before `at` if the scenario had other later steps or faults. */
@@ -150,7 +156,7 @@ export class FinalReadOrders {
       .filter((gap) => gap.at < until && this.needsReads(gap))
       .flatMap(({ at }) => this.idleAt(at).map(({ run }) => run.order('read', at)));
     this.gaps = this.gaps.filter(({ at }) => at >= until);
-    const reset = this.settle(this.resetBy(this.progress.upcoming()[0]), this.resetAt(), until);
+    const reset = this.settle(this.named(this.progress.upcoming()[0]), this.resetAt(), until);
     return [...repeated, ...reset, ...this.settle(this.all, this.finalAt(), until)];
   }
 
@@ -160,15 +166,14 @@ export class FinalReadOrders {
     return waiting.map(({ run }) => run.order('settle', at));
   }
 
-  private resetBy(step: Step | undefined): RunningWorkload[] {
-    const names = step?.kind === 'command' ? step.resets : undefined;
-    return names === undefined ? [] : this.all.filter(({ run }) => names.includes(run.link));
+  private named(names: readonly string[] | undefined): RunningWorkload[] {
+    return names === undefined ? [] : this.all.filter(({ run }) => names.includes(run.recordName));
   }
 
   /** When the final reads are due of the workloads that the next step resets. */
   private resetAt(): SimTime {
-    const [step, freeAt] = this.progress.upcoming();
-    const waiting = this.resetBy(step).filter(isWaiting);
+    const [resets, freeAt] = this.progress.upcoming();
+    const waiting = this.named(resets).filter(isWaiting);
     return waiting.length === 0 ? NEVER : Math.max(freeAt, this.lastBusyAt(), ...waiting.map(workEndOf));
   }
 
@@ -185,7 +190,8 @@ export class FinalReadOrders {
   private needsReads({ next }: Gap): boolean {
     const { steps } = this.scenario;
     const nextLasting = steps.slice(next).find(({ kind }) => kind === 'command' || kind === 'wait' || kind === 'check');
-    return next < steps.length && [steps[next - 1], nextLasting].some((step) => step?.kind === 'command');
+    const isFollowed = next < steps.length || this.progress.isOpenEnded === true;
+    return isFollowed && [steps[next - 1], nextLasting].some((step) => step?.kind === 'command');
   }
 
   private finalAt(): SimTime {

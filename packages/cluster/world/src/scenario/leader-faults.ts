@@ -20,6 +20,7 @@ type Report = RecordNamed<typeof hostEvents, 'LeaderReported'>;
 interface Question {
   readonly step: FaultStep;
   readonly index: number;
+  readonly leader: string | undefined;
   /** By the node's name. */
   readonly reports: Map<string, Report>;
 }
@@ -37,9 +38,10 @@ export class LeaderFaults {
     return this.open.length > 0;
   }
 
-  ask(step: FaultStep, index: number, at: SimTime): Order[] {
+  /** `leader` is the answer of clients that run on no node. */
+  ask(step: FaultStep, index: number, at: SimTime, leader?: string): Order[] {
     const { fault, group, members } = step.leader!;
-    this.open.push({ step, index, reports: new Map() });
+    this.open.push({ step, index, leader, reports: new Map() });
     return this.asked.map((node) => ({
       node,
       at,
@@ -59,7 +61,7 @@ export class LeaderFaults {
     const reports = this.asked
       .map((each) => this.lab.nodes[each]!.name)
       .map((host) => ({ host, ...question.reports.get(host)! }));
-    const member = reports.find(({ leader }) => leader !== '')?.leader ?? '';
+    const member = question.leader ?? reports.find(({ leader }) => leader !== '')?.leader ?? '';
     const hosts = reports
       .filter(({ members }) => (members as readonly string[]).includes(member))
       .map(({ host }) => host);

@@ -1,4 +1,4 @@
-// A command of a scenario that has begun, and how long it may take.
+// A command of a scenario or a test that has begun, and how long it may take.
 
 import { NEVER, type SimTime } from '@netreel/sim';
 import { timeLimitOf } from '../commands/plan.js';
@@ -17,6 +17,8 @@ export interface Running {
   readonly checked: RunningWorkload | undefined;
   readonly firstAt: SimTime;
   readonly session: Session;
+  /** Replaces the limit of the scenario's steps. */
+  readonly limitNs?: number | undefined;
   /** The programs that a stand-in did not run for it. */
   skipped?: Set<string>;
 }
@@ -34,7 +36,8 @@ export function noteSkipped(all: Iterable<Running>, node: number, process: strin
 }
 
 /** When it has taken too long. NEVER while a checked workload waits for the order of its final reads. */
-export function limitOf({ startedAt, checked, step }: Running, { stepLimitNs }: Scenario): SimTime {
+export function limitOf({ startedAt, checked, step, limitNs }: Running, scenario: Scenario): SimTime {
+  const stepLimitNs = limitNs ?? scenario.stepLimitNs;
   const { workload, awaitsSetupNs = 0 } = step;
   if (workload?.finalReadsNs !== undefined) {
     const since = workload.calibrates && checked!.run.calibratedAt === undefined ? startedAt : checked!.orderedAt;

@@ -1,6 +1,6 @@
 // A scenario as data: what a scenario file says once it has been read and found right.
 
-import type { CheckName, DataSource } from '@netreel/checkers';
+import type { CheckName, DataSource, Model } from '@netreel/checkers';
 import type { FaultRule } from '@netreel/host';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import type { CommandsPlan, CommandsResult, TestPlan } from '../commands/plan.js';
@@ -100,6 +100,8 @@ export interface ShapeBounds {
 
 export interface Workload {
   readonly name: string;
+  /** Its name in records, if that is another one: the workloads of a test may share a name. */
+  readonly recordName?: string;
   /** How long it sends requests. The first and final reads of a checked workload come on top. */
   readonly lastsNs: number;
   /** The time from one request to the next; 0 if each follows the last answer. Absent for tests. */
@@ -141,6 +143,8 @@ export interface OwnCode {
 export interface WorkloadCheck {
   readonly name: CheckName;
   readonly model?: OwnCode;
+  /** A model that a test has given as an object. */
+  readonly loadedModel?: Model<unknown>;
   /** The sum of all balances. */
   readonly total?: number;
   /** A fault may take the acknowledged writes of so much time. */

@@ -1,5 +1,5 @@
 // Runs the checked workloads of a scenario or a test: starts them, orders their reads, and collects what their judge
-// needs. Its user decides when.
+// needs. `FinalReadOrders` decides when.
 
 import { type HistoryPart, joinHistoryParts } from '@netreel/checkers';
 import { hostEvents, hostInputs } from '@netreel/host/records';
@@ -12,32 +12,33 @@ export class WorkloadRun {
   calibratedAt: SimTime | undefined = undefined;
   /** When it first handed over its history, after its work. */
   readAt: SimTime | undefined = undefined;
+  /** When it last did. */
+  lastReadAt: SimTime = 0;
   /** How often its final reads have come to an end while its clients stayed. */
-  settlings = 0;
+  finalReadCount = 0;
   /** How often its clients have begun or resumed their work on a store that needs no server. */
   localStarts = 0;
   /** Its programs have written the files of that store. */
   isEmbedded = false;
+  /** Hears of each order, for clients that run on no node. */
+  onOrder: ((order: 'read' | 'settle') => void) | undefined = undefined;
   private readonly parts: string[] = [];
 
-  /** `link` is its name in records. `node` is undefined if its clients are the functions of a test. */
+  /** `node` is undefined if its clients are the functions of a test. */
   constructor(
-    readonly link: string,
+    readonly recordName: string,
     readonly node: number | undefined,
     readonly startedAt: SimTime,
   ) {}
-
-  get partCount(): number {
-    return this.parts.length;
-  }
 
   /** Takes the next part of its history. An empty one ends its calibration. */
   receive(part: string, at: SimTime): void {
     this.calibratedAt ??= at;
     if (part === '') return;
     this.readAt ??= at;
+    this.lastReadAt = at;
     this.parts.push(part);
-    if ((JSON.parse(part) as HistoryPart).endsFinalReads === true) this.settlings++;
+    if ((JSON.parse(part) as HistoryPart).endsFinalReads === true) this.finalReadCount++;
   }
 
   /** What its clients have handed over, as they would print it. Undefined before the first part. */
@@ -48,22 +49,23 @@ export class WorkloadRun {
   /** `read` asks for reads between two steps, and `settle` for the final ones. */
   order(order: 'read' | 'settle', at: SimTime): Order {
     const type = order === 'read' ? 'FinalReadsDeferred' : 'FinalReadsOrdered';
-    return { node: this.node!, at, body: recordOf(hostInputs, { type, workload: this.link }) };
+    this.onOrder?.(order);
+    return { node: this.node ?? 0, at, body: recordOf(hostInputs, { type, workload: this.recordName }) };
   }
 }
 
 export class WorkloadRunner {
   private readonly runs = new Map<string, WorkloadRun>();
+  readonly sideEffects: SideEffectLog;
 
-  constructor(
-    private readonly lab: LabSpec,
-    readonly sideEffects = new SideEffectLog(lab),
-  ) {}
+  constructor(private readonly lab: LabSpec) {
+    this.sideEffects = new SideEffectLog(lab);
+  }
 
   /** The orders that go before the command of its clients. */
   start(run: WorkloadRun, targets: readonly string[]): Order[] {
     const { startedAt: at } = run;
-    this.runs.set(run.link, run);
+    this.runs.set(run.recordName, run);
     const body = recordOf(hostInputs, { type: 'SideEffectsRequested', targets });
     const requests = this.lab.nodes.map((_, node) => ({ node, at, body }));
     return run.node === undefined ? requests : [...requests, run.order('read', at)];

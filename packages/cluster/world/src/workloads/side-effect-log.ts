@@ -53,11 +53,7 @@ export class SideEffectLog {
   /** By target: the nodes that it names. */
   private readonly places = new Map<string, Set<string>>();
 
-  /** `otherAuthor` is asked for a call that nobody has claimed. */
-  constructor(
-    private readonly lab: LabSpec,
-    private readonly otherAuthor: (call: number) => Author | undefined = () => undefined,
-  ) {}
+  constructor(private readonly lab: LabSpec) {}
 
   claim(call: number, author: Author): void {
     this.authors.set(call, author);
@@ -83,7 +79,7 @@ export class SideEffectLog {
       );
     } else {
       const until = kind === 'blocked' ? NEVER : at + forNs;
-      const author = this.authorOf(call || this.swarmOrders.callOf(kind, subject));
+      const author = this.authors.get(call || this.swarmOrders.callOf(kind, subject));
       this.entries.push({ kind, node, nodes, call, rule, subject, author, from: at, until });
     }
   }
@@ -95,10 +91,6 @@ export class SideEffectLog {
       .filter(({ nodes, until }) => until >= workload.startedAt && nodes.every((node) => involved?.has(node) !== false))
       .flatMap((entry) => this.effectOf(entry, workload) ?? [])
       .sort((a, b) => a.from - b.from);
-  }
-
-  private authorOf(call: number): Author | undefined {
-    return call === 0 ? undefined : (this.authors.get(call) ?? this.otherAuthor(call));
   }
 
   private effectOf(entry: Entry, { startedAt, readAt = NEVER }: Observer): AuthoredEffect | undefined {

@@ -186,15 +186,15 @@ export class ExploredFunction {
     } catch (error) {
       if (error instanceof Error) recording.note(error);
       if (job === undefined) throw error;
-      const failure = failureOf(error, this.callerFile, operator.until);
+      const failure = failureOf(error, this.callerFile, operator.now);
       failures.push(recording.undecided.has(error) ? { ...failure, isUndecided: true } : failure);
     } finally {
       await lab.end();
     }
-    const results = operator.results();
+    const results = operator.tracedResults();
     // What follows the wait in a function always judges the run. What it throws in its set-up looks no different.
     return {
-      steps: operator.steps(),
+      steps: operator.tracedSteps(),
       run: recording.run,
       verdict: {
         ...verdict,

@@ -3,9 +3,10 @@
 
 import type { WrittenStep } from '@netreel/schedules';
 import { type SimTime, writeDuration } from '@netreel/sim';
-import type { Step, StepResult } from '@netreel/world';
-import { LabOperator } from '../lab-operator.js';
+import type { Author, CommandStep, Step, StepResult } from '@netreel/world';
+import { type Call, LabOperator } from '../lab-operator.js';
 import type { PlannedLab } from '../options.js';
+import { HEAD } from '../steps.js';
 
 /** Which call of `wait` lasts longer than the function has asked for. */
 export interface LongerWait {
@@ -13,56 +14,42 @@ export interface LongerWait {
   readonly ns: number;
 }
 
-interface Call {
+interface Traced {
   readonly step: Step;
   readonly startedAt: SimTime;
-  endedAt: SimTime;
+  endedAt(): SimTime;
 }
 
-const HEAD = { line: 0, title: '' } as const;
-
 export class TracedOperator extends LabOperator {
-  private readonly trace: Call[] = [];
+  private readonly trace: Traced[] = [];
   private waits = 0;
 
   constructor(
-    private readonly planned: PlannedLab,
+    planned: PlannedLab,
     private readonly longer: LongerWait,
   ) {
-    super(planned.lab, planned.files);
+    super(planned);
   }
 
-  override type(...[node, command, author, limitNs, end, detachment]: Parameters<LabOperator['type']>): void {
-    const host = this.planned.lab.nodes[node]!.name;
-    const call: Call = {
-      step: { ...HEAD, kind: 'command', host, command, background: false },
-      startedAt: this.until,
-      endedAt: Infinity,
-    };
-    this.trace.push(call);
-    super.type(
-      node,
-      command,
-      author,
-      limitNs,
-      (result) => {
-        call.endedAt = this.until;
-        end(result);
-      },
-      detachment,
-    );
+  override type(call: Call<CommandStep>, author: Author, limitNs?: number): void {
+    const { host, command } = call.step;
+    const step: Step = { ...HEAD, kind: 'command', host, command, background: false };
+    this.trace.push({ step, startedAt: this.now, endedAt: () => call.judgedAt ?? call.result?.endedAt ?? Infinity });
+    super.type(call, author, limitNs);
   }
 
-  override wait(asked: number, end: () => void): void {
+  override endOfWait(asked: number): SimTime {
     const ns = asked + (this.waits++ === this.longer.place ? this.longer.ns : 0);
-    this.trace.push({ step: { ...HEAD, kind: 'wait', ns }, startedAt: this.until, endedAt: this.until + ns });
-    super.wait(ns, end);
+    const endsAt = super.endOfWait(ns);
+    this.trace.push({ step: { ...HEAD, kind: 'wait', ns }, startedAt: this.now, endedAt: () => endsAt });
+    return endsAt;
   }
 
   /** The calls so far. A line that was still running when a wait began is in the background. */
-  results(): StepResult[] {
+  tracedResults(): StepResult[] {
     const waits = this.trace.filter(({ step }) => step.kind === 'wait');
-    return this.trace.map(({ step, startedAt, endedAt }, index) => {
+    return this.trace.map(({ step, startedAt, endedAt: endOf }, index) => {
+      const endedAt = endOf();
       const background = waits.some((wait) => wait.startedAt >= startedAt && wait.startedAt < endedAt);
       return {
         step: step.kind === 'command' ? { ...step, background } : step,
@@ -78,8 +65,8 @@ export class TracedOperator extends LabOperator {
   }
 
   /** The same as a scenario writes them. They are never run, and the exit status spares them the syntax check. */
-  steps(): WrittenStep[] {
-    return this.results().map(({ step, startedAt, endedAt }) =>
+  tracedSteps(): WrittenStep[] {
+    return this.tracedResults().map(({ step, startedAt, endedAt }) =>
       step.kind === 'command'
         ? { [step.host]: step.command, background: step.background, expect: { exit: 1 } }
         : { wait: writeDuration(endedAt - startedAt) },

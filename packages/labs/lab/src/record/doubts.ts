@@ -16,13 +16,13 @@ import {
 } from './doubted-checks.js';
 import { workloadVerdictOf } from './workload-verdict.js';
 
-export interface DoubtedRun extends Omit<DoubtSources, 'isProbed'> {
+export interface DoubtedRun extends DoubtSources {
   readonly scenario: Scenario;
   readonly results: readonly StepResult[];
 }
 
 export function withDoubts(checks: readonly CheckOutcome[], run: DoubtedRun): CheckOutcome[] {
-  const sources = { ...run, isProbed: probesFault(run.results) };
+  const sources = { ...run, isProbed: run.isProbed ?? probesFault(run.results) };
   const steps = new Map(run.results.flatMap((result) => checkNamesOf(result).map((name) => [name, result] as const)));
   const doubted = checks.map((check): CheckOutcome => {
     if (!hasPassed(check)) return check;

@@ -33,9 +33,9 @@ const workloadsOf = (results: readonly StepResult[]) =>
     step.kind === 'command' && step.workload?.commands && commands ? { workload: step.workload, ...commands } : [],
   );
 
-/** One check for each command that has begun, unless faults have killed it every time. */
-export function evaluateCommands(results: readonly StepResult[]): CheckOutcome[] {
-  return workloadsOf(results).flatMap(({ workload, runs }) => {
+/** One check for each command that has begun, unless faults have killed it every time. `only`: of one workload. */
+export function evaluateCommands(results: readonly StepResult[], only?: StepResult): CheckOutcome[] {
+  return workloadsOf(only ? [only] : results).flatMap(({ workload, runs }) => {
     const byName = new Map<string, CommandRun[]>();
     for (const run of runs)
       byName.set(commandName(run.command), [...(byName.get(commandName(run.command)) ?? []), run]);

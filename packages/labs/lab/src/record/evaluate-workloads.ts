@@ -21,34 +21,45 @@ export interface JudgedCheck extends CheckOutcome {
 
 export const countsAsFailure = (check: JudgedCheck): boolean => stateOf(check) === 'failed' || check.isSuspect === true;
 
-/** One check for each such workload. It fails if the workload left no history. */
-export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): JudgedCheck[] {
-  return checkedWorkloadsOf(scenario, results).map(({ workload, check, result, judged }): JudgedCheck => {
-    const name = `${check.name} of ${workload.name}`;
-    const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
-    if (anomaly === undefined) {
-      if (judged === undefined) return { name, held: true, detail: '' };
-      const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
-      const { toleratedLoss } = judged;
-      const clauses = [describeEvidence(evidence, judged.history, check.name !== 'liveness')];
-      const text = clauses.concat(describeToleratedLoss(toleratedLoss) ?? []).join('; ');
-      return { name, held: true, detail: '', evidence: { ...evidence, ...(toleratedLoss && { toleratedLoss }), text } };
-    }
-    const closedAt = anomaly.cycle?.reduce((latest, { end }) => Math.max(latest, end), 0);
-    const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? closedAt ?? result?.endedAt;
-    const doubt = judged?.verdict === 'undecided' ? judged : undefined;
-    return {
-      name,
-      held: false,
-      ...(doubt?.isTolerated === false && { isSuspect: true }),
-      detail: `${anomaly.kind}: ${anomaly.detail}`,
-      ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
-      ...(at === undefined ? {} : { at }),
-      ...(anomaly.operations.length > 0 && {
-        anomaly: withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
-      }),
-    };
-  });
+/** One check for each such workload, or for `only`. It fails if the workload left no history. */
+export function evaluateWorkloads(
+  scenario: Scenario,
+  results: readonly StepResult[],
+  only?: StepResult,
+): JudgedCheck[] {
+  return checkedWorkloadsOf(only ? { steps: [only.step] } : scenario, results).map(
+    ({ workload, check, result, judged }): JudgedCheck => {
+      const name = `${check.name} of ${workload.name}`;
+      const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
+      if (anomaly === undefined) {
+        if (judged === undefined) return { name, held: true, detail: '' };
+        const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
+        const { toleratedLoss } = judged;
+        const clauses = [describeEvidence(evidence, judged.history, check.name !== 'liveness')];
+        const text = clauses.concat(describeToleratedLoss(toleratedLoss) ?? []).join('; ');
+        return {
+          name,
+          held: true,
+          detail: '',
+          evidence: { ...evidence, ...(toleratedLoss && { toleratedLoss }), text },
+        };
+      }
+      const closedAt = anomaly.cycle?.reduce((latest, { end }) => Math.max(latest, end), 0);
+      const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? closedAt ?? result?.endedAt;
+      const doubt = judged?.verdict === 'undecided' ? judged : undefined;
+      return {
+        name,
+        held: false,
+        ...(doubt?.isTolerated === false && { isSuspect: true }),
+        detail: `${anomaly.kind}: ${anomaly.detail}`,
+        ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
+        ...(at === undefined ? {} : { at }),
+        ...(anomaly.operations.length > 0 && {
+          anomaly: withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
+        }),
+      };
+    },
+  );
 }
 
 /** What the checks of workloads leave open. With `namesIdleFaults`, also the faults that met no operation. */
@@ -69,7 +80,10 @@ export function workloadCaveats(
   ];
 }
 
-function checkedWorkloadsOf({ steps, meanwhile = [] }: Scenario, results: readonly StepResult[]) {
+function checkedWorkloadsOf(
+  { steps, meanwhile = [] }: Pick<Scenario, 'steps' | 'meanwhile'>,
+  results: readonly StepResult[],
+) {
   return [...steps, ...meanwhile].flatMap((step) => {
     const workload = step.kind === 'command' ? step.workload : undefined;
     const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;

@@ -5,8 +5,9 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type Journal, recordedWindows } from '@netreel/runtime';
 import { readLaterMeasures } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
-import { inCalendarOf } from '@netreel/sim';
-import { type Figures, Measuring, withLowLevelNamed } from '@netreel/views';
+import { type SimTime, inCalendarOf } from '@netreel/sim';
+import { type CaveatGroup, type Figures, Measuring, withLowLevelNamed } from '@netreel/views';
+import type { Scenario, StepResult } from '@netreel/world';
 import { forkedOperator } from '../fork/fork.js';
 import { netreelLine } from '../invocation.js';
 import { type Outcome, isOutcome } from '../outcome.js';
@@ -39,10 +40,34 @@ export async function measureLater(journal: Journal, run: string, origin: string
   }
   if (scenario !== undefined) wakeBefore(operator, endsAt + 1);
   abandon(endsAt);
+  return figuresOf(
+    measuring,
+    { scenario: { ...scenario, lab, measures }, results, endsAt, caveats: ofRun },
+    journal,
+    run,
+  );
+}
+
+/** A run, or what a lab has lived through so far. */
+interface MeasuredRun {
+  readonly scenario: Partial<Scenario> & Required<Pick<Scenario, 'lab' | 'measures'>>;
+  readonly results: readonly StepResult[];
+  readonly endsAt: SimTime;
+  readonly caveats: readonly CaveatGroup[];
+}
+
+/** `measuring` has seen the history. The result is masked. */
+export async function figuresOf(
+  measuring: Measuring,
+  { scenario, results, endsAt, caveats: ofRun }: MeasuredRun,
+  journal: Journal,
+  run: string,
+): Promise<LaterFigures> {
+  const { measures } = scenario;
   // A bound may rest on work that took no time, which no history holds.
   const hasBounds = measures.some(({ atLeast, atMost }) => atLeast ?? atMost);
   if (measuring.network.isNeeded || hasBounds) await watchNodes(measuring, journal, run, endsAt);
-  const redaction = new ReportRedaction({ ...scenario, lab });
+  const redaction = new ReportRedaction(scenario);
   const measured = measuring.end(results, endsAt, (output) => redaction.mask(output));
   const { figures, caveats: ofFigures } = measured;
   // An uncertain figure of the run says nothing about the new measures.

@@ -46,7 +46,8 @@ function judge(result: StepResult, results: readonly StepResult[]): WorkloadVerd
     otherWorkloads,
     stepsEndAt: lastEndOf(results),
   };
-  const { name, model, total, toleratedLossNs } = check;
+  const { name, model, loadedModel, total, toleratedLossNs } = check;
+  if (loadedModel !== undefined) return judgeWorkload(history, { check: name, model: loadedModel }, circumstances);
   if (model === undefined) return judgeWorkload(history, { check: name, total, toleratedLossNs }, circumstances);
   const loaded = ownModel(model);
   try {

@@ -1,4 +1,4 @@
-// A valid fault as a step, for scenarios and for the library.
+// A valid fault as a step.
 
 import type { FaultStep } from '@netreel/world';
 import { leadersIn } from './leader.js';

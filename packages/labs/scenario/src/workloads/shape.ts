@@ -9,13 +9,12 @@ import { PERCENTILES, type Percentile } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { importsOf } from '../check-imports.js';
-import { type Path, checked } from '../checked.js';
+import type { Path } from '../checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { type Place, commandsKeys, commandsWorkloadOf, hasCommands } from './commands-shape.js';
 import { checkGroup } from './group-shape.js';
 import { loadBoundsOf } from './load-bounds.js';
 import type { ScenarioSource } from '../position.js';
-import { ScenarioData } from '../scenario-data.js';
 import { isCheckFile } from '../own-check.js';
 import { pauseShape, pausesOf } from './pause-shape.js';
 import { questionKeys, questionOf, wordsOfQuestion } from './question-shape.js';
@@ -97,14 +96,14 @@ export const availabilityShape = z.strictObject({
   until: duration.optional().describe('Count only requests before this time'),
 });
 
-type Workload = z.output<typeof workloadShape> & RequestDefaults;
+type Workload = z.output<typeof workloadShape> & RequestDefaults & { readonly recordName?: string | undefined };
 
 /** As many as the program `load` sends at a time. */
 const REQUESTS_MAX = 50_000;
 
-/** The step of the workload at `path`. It goes on beside the steps, and has to come to its end. */
+/** The step of the workload at `path`, and the plan of its clients. It goes on beside the steps, and has to end. */
 export function workloadStep(source: ScenarioSource, path: Path, written: Workload, place: Place):
-  Omit<CommandStep, 'line' | 'title'> {
+  Omit<CommandStep, 'line' | 'title'> & { readonly plan?: ClientsPlan | undefined } {
   const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
   const [host, container] = place(['from'], written.from);
   const workload = { ...written, readFile: source.textOf.bind(source) };
@@ -131,8 +130,9 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
-    background: true, expect: {},
-    workload: { name, lastsNs, intervalNs: !check && workload.clients ? 0 : intervalNs, container,
+    background: true, expect: {}, plan,
+    workload: { name, ...(plan?.link && { recordName: plan.link }), lastsNs,
+      intervalNs: !check && workload.clients ? 0 : intervalNs, container,
       ...(check ? { check } : isBare && { isBare }),
       ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
       ...(plan && { finalReadsNs: finalReadsNsOf(plan), source: dataSourceOf(plan, `${host}/${container}`) }),
@@ -169,30 +169,16 @@ export function secretsOf(source: ScenarioSource, path: Path, { secrets = [] }: 
   }));
 }
 
-/** A workload with operations, read. */
-export interface CheckedWorkload {
-  readonly plan: ClientsPlan;
-  readonly check: WorkloadCheck;
-  /** The command line that runs the plan. */
-  readonly command: string;
-}
-
-/** Reads the keys of a workload with operations that no scenario holds. `hasModel`: the caller has a model for it. */
-export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWorkload {
-  const source = new ScenarioData(value);
-  const mistake: Mistake = (under, problem) => source.error(['workload', ...under], problem);
-  const workload = checked(source, ['workload'], workloadShape, hasModel ? { ...value, model: 'given' } : value);
-  return checkedWorkloadOf(workload, intervalOf(workload, mistake), '', mistake);
-}
-
+/** A workload with operations, and the command line that runs its plan. */
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
-  mistake: Mistake): CheckedWorkload {
+  mistake: Mistake): { readonly plan: ClientsPlan; readonly check: WorkloadCheck; readonly command: string } {
   for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'commands',
     'timeline', 'read-back', 'describe-answers', 'quote-answers', 'new-login', 'sparse', 'checkpoints', 'once',
     'id-format', 'retry', 'arrivals', 'think'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
-  const plan = clientsPlanOf(workload, intervalNs, mistake);
+  const { recordName: link } = workload;
+  const plan = { ...clientsPlanOf(workload, intervalNs, mistake), ...(link && { link }) };
   checkGroup(plan, workload.clients, mistake);
   return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
     command: `load --clients ${singleQuoted(JSON.stringify(plan))}` };

@@ -1,7 +1,7 @@
-import { readCheckedWorkload } from './shape.js';
+import { readCheckedWorkload } from '../../test/checked-workload.js';
 
 const read = (subscriptions, more = {}) =>
-  readCheckedWorkload({ name: 'feed', from: 'host1', for: '1s', subscriptions, ...more }, false).plan;
+  readCheckedWorkload({ name: 'feed', from: 'host1', for: '1s', subscriptions, ...more }).plan;
 const OWN = { publish: 'POST http://web/ $value', subscribe: 'http://web/' };
 
 it.each([

@@ -1,6 +1,6 @@
-import { readCheckedWorkload } from './shape.js';
+import { readCheckedWorkload } from '../../test/checked-workload.js';
 
-const read = (keys: object) => readCheckedWorkload({ name: 'w', from: 'box', for: '5s', ...keys }, false);
+const read = (keys: object) => readCheckedWorkload({ name: 'w', from: 'box', for: '5s', ...keys });
 const client = (url: string, isolation?: string) => ({ transactions: { client: url, isolation } });
 const STATEMENTS = { begin: 'b', append: 'a $key $value', read: 'r $key', commit: 'c' };
 const SET = { add: 'a $value', read: 'r' };

@@ -1,20 +1,18 @@
-// pnpm reference generates this file from the table of fault kinds.
+// pnpm reference generates this file from the shapes of scenarios.
 
-import type { Duration } from './duration.js';
-
-/** A percentage, such as `'10%'`. */
-export type Share = `${number}%`;
-/** Names of nodes: hosts, `router` and `overlay`; `'hosts'` for all hosts. */
-export type Names = string | readonly string[];
+import type { Duration } from '../duration.js';
 
 /**
- * A fault, with the same keys as in scenarios: its kinds, the affected traffic or hosts, and a duration. It needs one
- * kind, such as `{ partition: [['host1'], ['host2', 'host3']] }` or `{ loss: '10%', from: 'host1' }`.
+ * A fault, with the same keys as in scenarios: its kinds, the affected traffic or hosts, and a duration. It
+ * needs one kind, such as `{ partition: [['host1'], ['host2', 'host3']] }` or `{ loss: '10%', from: 'host1'
+ * }`.
  */
 export interface Fault {
   /** Drop all messages between these groups of nodes. */
   readonly partition?: readonly Names[];
-  /** Let each of these hosts reach only its nearest neighbours in the list: all see a majority, no two the same. */
+  /**
+   * Let each of these hosts reach only its nearest neighbours in the list: all see a majority, no two the same.
+   */
   readonly ring?: Names;
   /** Drop all matching messages, or the next N of each sender. */
   readonly drop?: number | 'all';
@@ -23,7 +21,16 @@ export interface Fault {
   /** Drop this percentage of messages. */
   readonly loss?: Share;
   /** Drop messages in bursts (Gilbert-Elliott model). */
-  readonly bursts?: { readonly begin: Share; readonly end: Share; readonly lost?: Share; readonly between?: Share };
+  readonly bursts?: {
+    /** Probability that a message starts a burst. */
+    readonly begin: Share;
+    /** Probability that a message ends it. */
+    readonly end: Share;
+    /** Loss during a burst (default: 100%). */
+    readonly lost?: Share;
+    /** Loss between bursts (default: none). */
+    readonly between?: Share;
+  };
   /** Add latency. */
   readonly delay?: Duration;
   /** Deliver this percentage of messages twice. */
@@ -39,8 +46,8 @@ export interface Fault {
   /** Cut these containers or services off from those in from, or from everybody; direction cuts one way. */
   readonly isolate?: Names;
   /**
-   * Break the embedded DNS: servfail, nxdomain, silent, slow, stale (answers as when the fault began) or partial (omits
-   * one address).
+   * Break the embedded DNS: servfail, nxdomain, silent, slow, stale (answers as when the fault began) or
+   * partial (omits one address).
    */
   readonly dns?: 'servfail' | 'nxdomain' | 'silent' | 'slow' | 'stale' | 'partial';
   /** Power off these hosts; they boot from disk when the fault ends. */
@@ -77,7 +84,10 @@ export interface Fault {
   readonly 'slow-start'?: Names;
   /** Start these containers or services in this order when a boot or restart policy starts them together. */
   readonly 'start-order'?: Names;
-  /** Break the disk for container, or for all: full (ENOSPC), full-cow (also for overwrites), error (EIO) or slow. */
+  /**
+   * Break the disk for container, or for all: full (ENOSPC), full-cow (also for overwrites), error (EIO) or
+   * slow.
+   */
   readonly disk?: 'full' | 'full-cow' | 'error' | 'slow';
   /** Flip random bits in one file of each of these containers or services. */
   readonly bitflip?: Names;
@@ -96,7 +106,7 @@ export interface Fault {
   /** Make the NATs of these sites forget their flows, as a restart of the router does. */
   readonly 'nat-flush'?: Names;
   /** Give the NAT of a site another public address until the fault ends; it forgets its flows. */
-  readonly 'nat-address'?: Readonly<Record<string, string>>;
+  readonly 'nat-address'?: { readonly [name: string]: string };
   /** Take down links of the hosts in from: eth0, docker0, or a container's by its name. */
   readonly 'link-down'?: Names;
   /** Limit the size of the neighbour table (gc_thresh3). */
@@ -118,15 +128,18 @@ export interface Fault {
   /** With strobe: time from one jump to the next (default: 100ms). */
   readonly period?: Duration;
   /**
-   * With bitflip or truncate: a file, a folder or a pattern, of which one random file is hit (default: the files that
-   * the container has written to its volumes and bind mounts).
+   * With bitflip or truncate: a file, a folder or a pattern, of which one random file is hit (default: the
+   * files that the container has written to its volumes and bind mounts).
    */
   readonly path?: string;
   /** With bitflip: number of flipped bits (default: 1). */
   readonly bits?: number;
   /** With surge: number of added clients (default: 5). */
   readonly clients?: number;
-  /** With surge or reshape: use only so many of the workload's keys; a surge's transactions use so many new lists. */
+  /**
+   * With surge or reshape: use only so many of the workload's keys; a surge's transactions use so many new
+   * lists.
+   */
   readonly keys?: number;
   /** With subscribe: the habits of added readers (default: resume, if no rate is given). */
   readonly readers?:
@@ -141,7 +154,7 @@ export interface Fault {
   /** With subscribe: the mean time between two trims, or never. */
   readonly 'trim-every'?: Duration | 'never';
   /** With reshape: other weights by operation, such as { read: 0 }; transactions have read and append. */
-  readonly weights?: Readonly<Record<string, number>>;
+  readonly weights?: { readonly [name: string]: number };
   /** With reshape: the bytes of padding in each value of a built-in client. */
   readonly size?: number;
   /** With reshape: the longest pause between two statements of a transaction, up to a tenth of the timeout. */
@@ -149,24 +162,25 @@ export interface Fault {
   /** With reshape: each trim removes the feed's newest event too. */
   readonly 'trim-all'?: boolean;
   /**
-   * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s) or
-   * outside: slow (2s); with stall, the longest (50ms).
+   * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s)
+   * or outside: slow (2s); with stall, the longest (50ms).
    */
   readonly by?: Duration;
   /**
-   * With corrupt: number of changed bytes (default: 1); with truncate: of lost bytes (default: 1 to 512, at random).
+   * With corrupt: number of changed bytes (default: 1); with truncate: of lost bytes (default: 1 to 512, at
+   * random).
    */
   readonly bytes?: number;
   /**
-   * With kill, freeze or reset: repeat at this interval; with surge or maintain: the mean pause between two operations
-   * of a client (default: 10ms).
+   * With kill, freeze or reset: repeat at this interval; with surge or maintain: the mean pause between two
+   * operations of a client (default: 10ms).
    */
   readonly every?: Duration;
   /** With surge or maintain: end after so many operations (default: 1000). */
   readonly operations?: number;
   /**
-   * With kill, power-loss or kill-engine: when the fault ends, start the containers that it stopped, whatever their
-   * restart policy.
+   * With kill, power-loss or kill-engine: when the fault ends, start the containers that it stopped, whatever
+   * their restart policy.
    */
   readonly restore?: boolean;
   /**
@@ -175,8 +189,8 @@ export interface Fault {
    */
   readonly unsynced?: 'lost' | 'kept' | 'torn' | 'random';
   /**
-   * With kill, or with power-loss and container: strike when the container has made so many calls that change or sync a
-   * file; for counts from the start of the fault.
+   * With kill, or with power-loss and container: strike when the container has made so many calls that change
+   * or sync a file; for counts from the start of the fault.
    */
   readonly 'after-file-calls'?: number;
   /**
@@ -190,9 +204,9 @@ export interface Fault {
   readonly interface?: Names;
   /** Message types, such as store asked or FrameCrossed. */
   readonly kind?: Names;
-  /** data for frames, control for messages between engines and managers. */
+  /** Data for frames, control for messages between engines and managers. */
   readonly plane?: 'data' | 'control';
-  /** arp, icmp, tcp or udp, also inside tunnels. */
+  /** Arp, icmp, tcp or udp, also inside tunnels. */
   readonly protocol?: 'arp' | 'icmp' | 'tcp' | 'udp';
   /** Source or destination port: 2377 managers, 7946 gossip, 4789 VXLAN, 6783 Weave, 2379 flannel and Cilium. */
   readonly port?: number | readonly number[];
@@ -209,8 +223,8 @@ export interface Fault {
   /** Only frames smaller than this many bytes. */
   readonly 'smaller-than'?: number;
   /**
-   * Apply at the veths of these containers instead of the underlay; with dns, the clients; with cut, slice, join, disk
-   * or after-file-calls, the affected containers.
+   * Apply at the veths of these containers instead of the underlay; with dns, the clients; with cut, slice,
+   * join, disk or after-file-calls, the affected containers.
    */
   readonly container?: Names;
   /** With container or isolate: in, out or both (the default). */
@@ -225,20 +239,8 @@ export interface Fault {
   readonly id?: string;
 }
 
-/**
- * The keys at which a number is milliseconds, and whether it may be negative.
- * @internal
- */
-export const DURATION_KEYS: ReadonlyMap<string, 'signed' | 'unsigned'> = new Map([
-  ['delay', 'unsigned'],
-  ['date', 'signed'],
-  ['strobe', 'signed'],
-  ['join', 'unsigned'],
-  ['jitter', 'unsigned'],
-  ['after', 'unsigned'],
-  ['period', 'unsigned'],
-  ['statement-pause', 'unsigned'],
-  ['by', 'unsigned'],
-  ['every', 'unsigned'],
-  ['for', 'unsigned'],
-]);
+/** A percentage, such as `'10%'`. */
+export type Share = `${number}%`;
+
+/** One name or several. In a fault, `'hosts'` stands for all hosts. */
+export type Names = string | readonly string[];

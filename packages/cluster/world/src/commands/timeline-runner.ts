@@ -17,7 +17,7 @@ import {
 import type { CommandRunner } from './runner.js';
 import { drawTimeline } from './timeline.js';
 
-/** What the conductor asks of the scenario's faults. */
+/** What a timeline asks of the operator's faults. */
 export interface FaultControl {
   /** No fault begins until `release`. With `lifts`, those in force end too. */
   hold(now: SimTime, lifts: boolean): void;
@@ -31,7 +31,7 @@ const PARALLEL_MAX = 8;
 /** A command that runs alone is tried again so often while its container is down. */
 const RETRY_NS = 500 * MILLISECOND;
 
-export class Conductor implements Session {
+export class TimelineRunner implements Session {
   result: CommandResult | undefined;
   /** When `first` has ended. */
   workAt: SimTime | undefined;
