@@ -89,6 +89,7 @@ const OWN: Readonly<Record<string, Own>> = {
   'hosts.*.engine': orNumber,
   'step': orNumber,
   'ended': orNumber,
+  'measure.of': orNumber,
   'by': orNumber,
   'at-least': orNumber,
   'at-most': orNumber,

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { findServer } from '@netreel/runtime';
 import { itInRelease } from '../../support/extent.js';
 import { describeOrdinaryUser } from './ordinary-user.js';
@@ -85,24 +85,39 @@ describe('from a tarball', () => {
     expect(run(place, COMMAND, ['run', 'own.yaml'])).toContain('2 checks held, 0 failed');
   });
 
-  /** A copy of an example in the project: its runner finds netreel as an installed package. */
-  const example = (name: string): string => {
-    cpSync(join(ROOT, 'examples/library', name), join(place, name), { recursive: true });
-    return join(place, name);
+  /** A copy of an example in the project, with its other packages: its runner finds netreel as an installed package. */
+  const example = (name: string, packages: Readonly<Record<string, string>> = {}): string => {
+    const at = join(place, name);
+    cpSync(join(ROOT, 'examples/library', name), at, { recursive: true });
+    for (const [each, target] of Object.entries(packages)) {
+      mkdirSync(dirname(join(at, 'node_modules', each)), { recursive: true });
+      symlinkSync(target, join(at, 'node_modules', each));
+    }
+    return at;
   };
 
-  it('runs the example for Jest', () => {
-    const jest = join(packageOf('jest', '.'), 'bin/jest.js');
-    run(example('jest'), 'node', [jest, '--json', '--outputFile=result.json']);
-    expect(JSON.parse(readFileSync(join(place, 'jest/result.json'), 'utf8'))).toMatchObject({ numPassedTests: 1 });
+  /** What the compiler says of the example's TypeScript, by the declarations in the package. */
+  const complaintsAbout = (at: string): string => {
+    const settings = '--noEmit --strict --skipLibCheck --target es2022 --module nodenext --types node --pretty false';
+    const sources = readdirSync(at).filter((name) => name.endsWith('.ts'));
+    const words = [...settings.split(' '), '--typeRoots', join(ROOT, 'node_modules/@types'), ...sources];
+    return run(at, 'node', [join(ROOT, 'node_modules/typescript/bin/tsc'), ...words]);
+  };
+
+  it('compiles and runs the examples for Jest', () => {
+    const jest = packageOf('jest', '.');
+    const globals = ['@jest/core', 'jest-runtime', '@jest/globals'].reduce((from, name) => packageOf(name, from), jest);
+    const at = example('jest', { '@swc/jest': packageOf('@swc/jest', '.'), '@jest/globals': globals });
+    expect(complaintsAbout(at)).toBe('');
+    run(at, 'node', [join(jest, 'bin/jest.js'), '--json', '--outputFile=result.json']);
+    expect(JSON.parse(readFileSync(join(at, 'result.json'), 'utf8'))).toMatchObject({ numPassedTests: 2 });
   });
 
-  it('runs the example for Vitest', () => {
+  it('compiles and runs the examples for Vitest', () => {
     const vitest = packageOf('vitest', 'test/full/examples');
-    const at = example('vitest');
-    mkdirSync(join(at, 'node_modules'));
-    symlinkSync(vitest, join(at, 'node_modules/vitest'));
-    expect(run(at, 'node', [join(vitest, 'vitest.mjs'), 'run'])).toMatch(/Tests +1 passed \(1\)/);
+    const at = example('vitest', { vitest });
+    expect(complaintsAbout(at)).toBe('');
+    expect(run(at, 'node', [join(vitest, 'vitest.mjs'), 'run'])).toMatch(/Tests +2 passed \(2\)/);
   });
 
   it('runs the example for node:test', () => {

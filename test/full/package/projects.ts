@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 
 export const ROOT = join(__dirname, '../../..');
 export const folder = mkdtempSync(join(tmpdir(), 'netreel-package-'));
@@ -60,12 +60,15 @@ export const lastLine = (text: string): string => text.trimEnd().split('\n').at(
 
 let packed: string | undefined;
 
-/** The package of this working tree, made once. */
+const DECLARE = "import('./deploy/bootstrap/declarations.mjs').then((module) => module.rollUpDeclarations())";
+
+/** The package of this working tree, made once. It is built already, except for its declarations. */
 export function tarball(): string {
+  if (packed === undefined) run(ROOT, 'node', ['-e', DECLARE]);
   packed ??= join(folder, lastLine(run(ROOT, 'npm', ['pack', '--ignore-scripts', '--pack-destination', folder])));
   return packed;
 }
 
 /** The folder of a package that a part of the checkout depends on. */
 export const packageOf = (name: string, from: string): string =>
-  dirname(createRequire(join(ROOT, from, 'package.json')).resolve(`${name}/package.json`));
+  dirname(createRequire(resolve(ROOT, from, 'package.json')).resolve(`${name}/package.json`));

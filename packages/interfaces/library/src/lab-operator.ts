@@ -65,6 +65,8 @@ export class LabOperator extends StepOperator {
   private readonly waiters = new Set<Waiter>();
   /** Those whose waiting is over. They are told once the window is lived. */
   private due: Waiter[] = [];
+  /** The first workload waits for `start-times-from`, and all later steps wait with it. */
+  private workloadsFrom: SimTime = 0;
   private lastUnkept = 0;
   private lastAdmitted: SimTime = 0;
 
@@ -87,7 +89,7 @@ export class LabOperator extends StepOperator {
 
   /** When what is asked for now reaches a node. */
   get soonest(): SimTime {
-    return Math.max(this.now + this.distanceNs, this.clock(), BOOT_NS);
+    return Math.max(this.now + this.distanceNs, this.clock(), this.workloadsFrom, BOOT_NS);
   }
 
   /** Gives a step its place. It has yet to begin. */
@@ -101,13 +103,15 @@ export class LabOperator extends StepOperator {
   type(call: Call<CommandStep>, author: Author, limitNs?: number): void {
     const { step, index } = call;
     const { lab } = this.scenario;
-    const at = (call.startedAt = Math.max(this.soonest, (step.workload && lab.startTimesFrom) ?? 0));
+    if (step.workload !== undefined) this.workloadsFrom = lab.startTimesFrom ?? 0;
+    const at = (call.startedAt = this.soonest);
     const head = { step, index, startedAt: at, firstAt: at, author, limitNs };
     call.checked = inCalendarOf(lab, () => this.beginCommand(head)).checked;
   }
 
   /** Begins a checked workload whose clients are functions of the program. */
   announce(call: Call<CommandStep>): void {
+    this.workloadsFrom = this.scenario.lab.startTimesFrom ?? 0;
     call.checked = this.beginWorkload(call.step, undefined, (call.startedAt = this.soonest));
   }
 
@@ -118,7 +122,7 @@ export class LabOperator extends StepOperator {
 
   /** When a wait of `ns` that begins now is over. */
   endOfWait(ns: number): SimTime {
-    return Math.max(this.now, this.clock()) + ns;
+    return Math.max(this.now, this.clock(), this.askAt(this.workloadsFrom)) + ns;
   }
 
   /** The moment for the program to ask for a step that is to begin at `at`. */

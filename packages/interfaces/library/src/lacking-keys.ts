@@ -25,6 +25,7 @@ export const LACKING: Readonly<Record<string, string>> = {
   'stack.checkout': BY_DRILL,
   'stack.upgrade-from': BY_DRILL,
   'workload.secrets': 'a lab gets its secrets when it starts; a test can write process.env.NAME in their place',
+  'measure.relative-to': 'it compares the points of a sweep',
   'availability.of': 'it concerns its own workload',
   'availability.during': 'a test has no phases; write from and until',
 };

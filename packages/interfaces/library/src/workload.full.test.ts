@@ -116,6 +116,72 @@ describe('Lab.workload', () => {
   });
 });
 
+describe('a workload of requests', () => {
+  const visits = { name: 'visits', from: 'router', to: 'http://host1/', for: 3_000, timeout: 50 };
+
+  async function labWithPage() {
+    const lab = await startLab({ hosts: 1 });
+    await lab.host('host1').run('docker run -d --name web -p 80:80 nginx');
+    await lab.wait('1s');
+    return lab;
+  }
+
+  it('returns its figures, which its availability and measures bound', async () => {
+    const lab = await labWithPage();
+    const [figures, missed] = await Promise.all([
+      lab.workload(visits),
+      lab.workload({ ...visits, name: 'strict', availability: { atLeast: '90%' } }).catch(String),
+      lab.wait(950).then(() => lab.fault({ id: 'cut', partition: ['router', 'host1'], for: 1_000 })),
+    ]);
+    expect(figures).toMatchObject({ sent: 30, answered: 20, failures: 10 });
+    expect(missed).toMatch(/^CheckFailed: availability of strict: /);
+    await lab.host('router').run('echo 7 items', { title: 'count' });
+    const outage = { workload: 'visits', take: 'longest-gap' };
+    const taken = await lab.measure({ outage, items: { step: 'count', match: /(\d+) items/ } });
+    expect(taken.map(({ value }) => value)).toEqual([expect.closeTo(1.1), 7]);
+    await expect(lab.measure({ outage: { ...outage, 'at-most': '1s' } })).rejects.toThrow('measure outage: too high');
+    await lab.end();
+  });
+
+  it('does not pass if nothing has answered, or if it could not run', async () => {
+    const lab = await labWithPage();
+    const closed = { ...visits, to: 'http://host1:81/' };
+    await expect(lab.workload(closed)).rejects.toThrow('undecided, since no request succeeded');
+    expect(await lab.workload({ ...closed, availability: { atLeast: '0%' } })).toMatchObject({ answered: 0 });
+    await expect(lab.workload({ ...visits, from: 'host1/box' })).rejects.toThrow(
+      /^workload visits: .*No such container/,
+    );
+    await expect(lab.host('router').run('docker ps')).rejects.toThrow('the router is a machine without Docker');
+    await lab.end();
+  });
+});
+
+describe('a workload of test commands', () => {
+  it('keeps faults away from the commands that run alone, and returns all runs', async () => {
+    const { lab } = await labWithRedis('');
+    const timeline = [{ first: 'sleep 2' }, { serial: 'redis-cli incr n', after: 500 }, { finally: 'redis-cli get n' }];
+    const [runs, faultAt] = await Promise.all([
+      lab.workload({ from: 'db', for: '2s', timeline }),
+      lab.fault({ freeze: 'db' }).then(() => lab.now),
+    ]);
+    await lab.end();
+    expect(runs.map(({ kind, ending, output }) => [kind, ending, output])).toEqual([
+      ['first', 'exited', ''],
+      ['serial', 'unstarted', ''],
+    ]);
+    expect(faultAt).toBeCloseTo(runs[0]!.end, 0);
+  });
+
+  it('throws for a command that fails', async () => {
+    const { lab } = await labWithRedis('');
+    const commands = { serial: 'redis-cli incr n', finally: 'test $(redis-cli get n) = 0' };
+    await expect(lab.workload({ from: 'db', for: '5s', commands })).rejects.toThrow(
+      /^command test .* in db: exit status 1/,
+    );
+    await lab.end();
+  });
+});
+
 describe('histories that a test keeps itself', () => {
   const done = (type: string, start: number, more: object): HistoryOperation => ({
     type,

@@ -64,7 +64,7 @@ export interface MeasureOptions {
   /** With tcp: only connections with this port at either end. */
   readonly port?: number;
   /** Computes a figure from these earlier measures and constants: ratio, difference, fairness or a statistic. */
-  readonly of?: readonly string[];
+  readonly of?: readonly (string | number)[];
   /**
    * The figure, such as p50 or mean; of workload: rate, sent, attempts, answered, failures, availability,
    * longest-gap; of network: bytes, packets, rate, drops, queue, mean-queue; of tcp: cwnd, ssthresh, rtt,
@@ -83,8 +83,6 @@ export interface MeasureOptions {
   readonly until?: Duration | MeasureEvent;
   /** Makes a series, with a value for each interval of this length. */
   readonly every?: Duration;
-  /** A sweep adds the ratio to its first point (first), or to the first value of this variable. */
-  readonly 'relative-to'?: string;
   /** The run fails if a value is lower, or missing. */
   readonly 'at-least'?: string | number;
   /** The run fails if a value is higher, or missing. */
