@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { availabilityShape, faultShape, scenarioShape, workloadShape } from '@netreel/scenario';
 import { measureShape } from '../../../packages/labs/scenario/src/measure/shape.js';
 import { clientsKeys } from '../../../packages/labs/scenario/src/workloads/clients-plan.js';
+import { commandsKeys } from '../../../packages/labs/scenario/src/workloads/commands-shape.js';
 import { optionName } from '../../../packages/labs/scenario/src/options.js';
 import { type Own, ShapeTypes, commentOf, memberOf } from './shape-types.js';
 
@@ -16,7 +17,9 @@ const DECLARED: Readonly<Record<string, readonly [file: string, path: string, de
   Fault: [
     'fault',
     'fault',
-    "A fault, with the same keys as in scenarios: its kinds, the affected traffic or hosts, and a duration. It needs one kind, such as `{ partition: [['host1'], ['host2', 'host3']] }` or `{ loss: '10%', from: 'host1' }`",
+    'A fault, with the same keys as in scenarios: its kinds, the affected traffic or hosts, and a '
+      + "duration. It needs one kind, such as `{ partition: [['host1'], ['host2', 'host3']] }` or `{ loss: "
+      + "'10%', from: 'host1' }`",
   ],
   LabOptions: [
     'lab',
@@ -77,12 +80,15 @@ const OWN: Readonly<Record<string, Own>> = {
   '^engine': {
     type: () => 'number | string | { readonly [host: string]: number | string }',
     description:
-      "The version of Docker Engine: of all hosts, or of each by its name. The environment's `NETREEL_ENGINE` by default, else 29",
+      "The version of Docker Engine: of all hosts, or of each by its name. The environment's "
+      + '`NETREEL_ENGINE` by default, else 29',
   },
   '^images': {
     type: () => 'Images | Names',
     description:
-      "Images of your own by name, with programs that the test defines. Or `'any'`, which runs a stand-in for every unknown image, `'real'`, a file of images, or a list of these. `{ postgres: 'real' }` chooses for one image",
+      "Images of your own by name, with programs that the test defines. Or `'any'`, which runs a stand-in "
+      + "for every unknown image, `'real'`, a file of images, or a list of these. `{ postgres: 'real' }` "
+      + 'chooses for one image',
   },
   '^behaviour': { type: (usual) => usual.replace(/readonly \("[^)]*\)/g, 'readonly string') },
   '^instant-pulls': { description: 'The pull of an image takes no time (default: false)' },
@@ -126,7 +132,9 @@ const FURTHER_MEMBERS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-const operationKeys = Object.keys(clientsKeys).filter((key) => key !== 'clients');
+const keysBesideLoad = Object.keys({ ...clientsKeys, ...commandsKeys })
+  .filter((key) => key !== 'clients')
+  .map((key) => `'${optionName(workloadShape, key)}'`);
 
 /** Each with its file and its comment. */
 const ALIASES: Readonly<Record<string, readonly [file: string, type: string, description: string]>> = {
@@ -155,7 +163,7 @@ const ALIASES: Readonly<Record<string, readonly [file: string, type: string, des
   ],
   LoadOptions: [
     'workload',
-    `WorkloadOptions & { readonly [Key in ${[...operationKeys, 'commands', 'timeline'].map((key) => `'${optionName(workloadShape, key)}'`).join(' | ')}]?: never }`,
+    `WorkloadOptions & { readonly [Key in ${keysBesideLoad.join(' | ')}]?: never }`,
     'A workload that only sends requests',
   ],
   CommandsOptions: [
@@ -183,10 +191,10 @@ export function libraryTypes(): Map<string, string> {
       const used = Object.entries(places).filter(
         ([name, place]) => place !== `./${file}` && new RegExp(`\\b${name}\\b`).test(code),
       );
-      const imports = [...new Set(used.map(([, place]) => place))].map(
-        (from) =>
-          `import type { ${used.flatMap(([name, place]) => (place === from ? name : [])).join(', ')} } from '${from}.js';`,
-      );
+      const imports = [...new Set(used.map(([, place]) => place))].map((from) => {
+        const names = used.flatMap(([name, place]) => (place === from ? name : [])).join(', ');
+        return `import type { ${names} } from '${from}.js';`;
+      });
       const path = `${FOLDER}/${file}.ts`;
       const head = '// pnpm reference generates this file from the shapes of scenarios.';
       return [path, formatted(path, [head, imports.join('\n'), body].join('\n\n'))];

@@ -1,8 +1,8 @@
-// Generated scenarios have equal verdicts and figures as files and through the library.
+// Generated scenarios have equal verdicts and figures as files and through the library, whose runs verify.
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathsOf, runAndRecord } from '@netreel/lab';
+import { pathsOf, runAndRecord, verifyRun, withRun } from '@netreel/lab';
 import { CheckFailed, type HeldFault, type Lab, type Measurement, startLab } from '@netreel/library';
 import { hasOperations, readScenario } from '@netreel/scenario';
 import { Underlay } from '@netreel/sim';
@@ -12,6 +12,7 @@ import { generateScenario } from '../../../packages/labs/scenario/test/generate.
 import { temporaryFolder } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
 
+// oxlint-disable-next-line typescript/no-explicit-any -- the generator draws any key with any value
 type Keys = Record<string, any>;
 
 const FIRST_SEED = Number(process.env['NETREEL_FUZZ_SEED'] ?? 1);
@@ -207,6 +208,8 @@ async function asTest(written: Keys, hopMs: number) {
   const measures = await lab.measure(Object.fromEntries(unbounded));
   await lab.measure(measure).catch(test.note);
   await lab.end().catch(test.note);
+  const { difference } = await withRun(paths, {}, lab.run, ignore, (journal) => verifyRun(journal, lab.run));
+  expect(difference).toBeUndefined();
   const { exits, errors, workloads } = test;
   const hasFailed =
     exits.some((exit) => exit !== 0) || errors.some(({ message }) => !message.includes('undecided, since'));

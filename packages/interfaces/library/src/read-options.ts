@@ -15,7 +15,7 @@ import { type LabSpec, isClusterHost } from '@netreel/sim';
 import { nanosecondsOf } from './duration.js';
 import { LACKING } from './lacking-keys.js';
 
-/** Options as a scenario writes them under `key`. Throws for an unknown one. `own` are those that the caller has read. */
+/** Options as a scenario writes them under `key`. Throws for an unknown one. The caller reads `own` itself. */
 export const asWritten = (
   shape: Parameters<typeof fromOptions>[0],
   options: unknown,

@@ -34,3 +34,16 @@ test('a key expires after the workload', async (t) => {
   const lab = await startRedis(t, 'sh');
   await lab.workload({ ...clients, write: 'redis-cli -h db set k $value ex 20', read: 'redis-cli -h db get k' });
 });
+
+test('requests outlast a kill of their server', async (t) => {
+  const lab = await startRedis(t, 'sh');
+  await Promise.all([
+    lab.workload({ ...clients, to: 'tcp://db:6379', send: 'PING', availability: { atLeast: '95%' } }),
+    lab.wait('1s').then(() => lab.fault({ kill: 'db', for: '500ms', restore: true })),
+  ]);
+});
+
+test('test commands count to their end', async (t) => {
+  const commands = { serial: 'redis-cli -h db incr n', finally: 'test $(redis-cli -h db get n) -gt 0' };
+  await (await startRedis(t, 'sh')).workload({ ...clients, for: '5s', commands });
+});

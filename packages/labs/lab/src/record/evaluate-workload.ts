@@ -26,7 +26,7 @@ export function evaluateWorkload(own: StepResult, run: DoubtedRun): EvaluatedWor
   const complaints = complaintsAbout({}, own);
   const ofStep = { name: `step ${own.index + 1}: ${nameOf(own)}`, held: complaints.length === 0 };
   const others = [
-    ...evaluateWorkloads(run.scenario, results, own),
+    ...evaluateWorkloads(run.scenario, results, own.step),
     ...evaluateCommands(results, own),
     ...evaluateAvailability(run.scenario, results),
   ];

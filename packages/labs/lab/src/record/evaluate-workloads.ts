@@ -3,7 +3,7 @@
 import { SECOND } from '@netreel/sim';
 import { type Anomaly, describeToleratedLoss, evidenceOf, judgeReadBack } from '@netreel/checkers';
 import { type CaveatGroup, readLoad, stateOf } from '@netreel/views';
-import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
+import type { Scenario, Step, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
 import { commandCaveats } from './evaluate-commands.js';
@@ -22,44 +22,34 @@ export interface JudgedCheck extends CheckOutcome {
 export const countsAsFailure = (check: JudgedCheck): boolean => stateOf(check) === 'failed' || check.isSuspect === true;
 
 /** One check for each such workload, or for `only`. It fails if the workload left no history. */
-export function evaluateWorkloads(
-  scenario: Scenario,
-  results: readonly StepResult[],
-  only?: StepResult,
-): JudgedCheck[] {
-  return checkedWorkloadsOf(only ? { steps: [only.step] } : scenario, results).map(
-    ({ workload, check, result, judged }): JudgedCheck => {
-      const name = `${check.name} of ${workload.name}`;
-      const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
-      if (anomaly === undefined) {
-        if (judged === undefined) return { name, held: true, detail: '' };
-        const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
-        const { toleratedLoss } = judged;
-        const clauses = [describeEvidence(evidence, judged.history, check.name !== 'liveness')];
-        const text = clauses.concat(describeToleratedLoss(toleratedLoss) ?? []).join('; ');
-        return {
-          name,
-          held: true,
-          detail: '',
-          evidence: { ...evidence, ...(toleratedLoss && { toleratedLoss }), text },
-        };
-      }
-      const closedAt = anomaly.cycle?.reduce((latest, { end }) => Math.max(latest, end), 0);
-      const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? closedAt ?? result?.endedAt;
-      const doubt = judged?.verdict === 'undecided' ? judged : undefined;
-      return {
-        name,
-        held: false,
-        ...(doubt?.isTolerated === false && { isSuspect: true }),
-        detail: `${anomaly.kind}: ${anomaly.detail}`,
-        ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
-        ...(at === undefined ? {} : { at }),
-        ...(anomaly.operations.length > 0 && {
-          anomaly: withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
-        }),
-      };
-    },
-  );
+export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[], only?: Step): JudgedCheck[] {
+  const judgedSteps = only ? { steps: [only] } : scenario;
+  return checkedWorkloadsOf(judgedSteps, results).map(({ workload, check, result, judged }): JudgedCheck => {
+    const name = `${check.name} of ${workload.name}`;
+    const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
+    if (anomaly === undefined) {
+      if (judged === undefined) return { name, held: true, detail: '' };
+      const evidence = evidenceOf(judged.history, faultSpansOf(judged.history, results));
+      const { toleratedLoss } = judged;
+      const clauses = [describeEvidence(evidence, judged.history, check.name !== 'liveness')];
+      const text = clauses.concat(describeToleratedLoss(toleratedLoss) ?? []).join('; ');
+      return { name, held: true, detail: '', evidence: { ...evidence, ...(toleratedLoss && { toleratedLoss }), text } };
+    }
+    const closedAt = anomaly.cycle?.reduce((latest, { end }) => Math.max(latest, end), 0);
+    const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? closedAt ?? result?.endedAt;
+    const doubt = judged?.verdict === 'undecided' ? judged : undefined;
+    return {
+      name,
+      held: false,
+      ...(doubt?.isTolerated === false && { isSuspect: true }),
+      detail: `${anomaly.kind}: ${anomaly.detail}`,
+      ...(doubt && { undecided: { reason: doubt.reason, remedy: doubt.remedy } }),
+      ...(at === undefined ? {} : { at }),
+      ...(anomaly.operations.length > 0 && {
+        anomaly: withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
+      }),
+    };
+  });
 }
 
 /** What the checks of workloads leave open. With `namesIdleFaults`, also the faults that met no operation. */
