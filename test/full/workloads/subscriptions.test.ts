@@ -175,7 +175,11 @@ it('takes functions of a test', async () => {
     const log: object[] = [];
     const subscriptions = {
       publish: { call: ({ value }) => log.push({ id: log.length + 1, value }), position: '.' },
-      subscribe: { call: ({ after }) => log.slice(Number(after)).filter(isShown), position: '.id', value: '.value' },
+      subscribe: {
+        call: ({ after = '' }) => log.slice(Number(after)).filter(isShown),
+        position: '.id',
+        value: '.value',
+      },
     };
     return lab.workload({ ...SHORT, subscriptions });
   };
@@ -191,7 +195,11 @@ it('excuses a member that lags for the functions of a test only under a fault in
     const keptBy = (target) => (target === 'stuck' ? log.slice(0, 5) : log);
     const subscriptions = {
       publish: { call: ({ value }) => log.push({ id: log.length + 1, value }), position: '.' },
-      subscribe: { call: ({ after, target }) => keptBy(target).slice(Number(after)), position: '.id', value: '.value' },
+      subscribe: {
+        call: ({ after = '', target = '' }) => keptBy(target).slice(Number(after)),
+        position: '.id',
+        value: '.value',
+      },
     };
     return lab.workload({ ...SHORT, to: ['current', 'stuck'], calibrate: false, subscriptions });
   };

@@ -1,5 +1,6 @@
 // The public interface as lines of text. A compatible change only adds lines.
 
+import { join } from 'node:path';
 import type { programOf } from '@netreel/cli';
 import ts from 'typescript-syntax';
 
@@ -68,7 +69,9 @@ export function scenarioLines(schema: Schema, path = 'scenario'): string[] {
 
 /** The exports of a module, with the public members of its types. Other packages are not read. */
 export function exportLines(moduleName: string, file: string): string[] {
-  const options = { lib: ['lib.es5.d.ts'], types: [], module: ts.ModuleKind.Node16 };
+  // The library hands on the types of its figures.
+  const paths = { '@netreel/views': [join(__dirname, '../../../packages/cluster/views/src/index.ts')] };
+  const options = { lib: ['lib.es5.d.ts'], types: [], module: ts.ModuleKind.Node16, paths };
   const host = ts.createCompilerHost(options);
   host.directoryExists = (path) => !path.includes('node_modules') && ts.sys.directoryExists(path);
   const program = ts.createProgram([file], options, host);

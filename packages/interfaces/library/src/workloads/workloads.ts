@@ -189,8 +189,10 @@ export class Workloads {
 
   private evaluate({ call, availability }: Workload): EvaluatedWorkload {
     const soFar = this.lab.soFar();
-    const own = soFar.results.find(({ index }) => index === call.index)!;
-    return evaluateWorkload(own, { ...soFar, scenario: { ...soFar.scenario, availability } });
+    // A test's clients begin their final reads right after their work, so the end of the steps must not wait for them.
+    const results = soFar.results.map((each) => (each.sideEffects ? { ...each, readAt: each.startedAt } : each));
+    const own = results.find(({ index }) => index === call.index)!;
+    return evaluateWorkload(own, { ...soFar, results, scenario: { ...soFar.scenario, availability } });
   }
 
   private conclude(workload: Workload, { checks, gaps }: EvaluatedWorkload): void {
