@@ -151,6 +151,8 @@ describe('a workload of requests', () => {
     await expect(lab.workload({ ...visits, from: 'host1/box' })).rejects.toThrow(
       /^workload visits: .*No such container/,
     );
+    const rare = lab.workload({ ...visits, arrivals: { uniform: ['1h', '2h'] } });
+    await expect(rare).rejects.toThrow('undecided, since it sent no request');
     await expect(lab.host('router').run('docker ps')).rejects.toThrow('the router is a machine without Docker');
     await lab.end();
   });

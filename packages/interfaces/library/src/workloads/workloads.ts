@@ -36,6 +36,8 @@ interface Workload extends ReadWorkload {
 /** A failing workload waits so long for the rest of the test, which may still lift a fault. */
 const REPAIR_MAX_NS = 5 * MINUTE;
 
+const NO_REQUEST = { reason: 'it sent no request', remedy: 'raise its rate, or lengthen it' };
+
 export class Workloads {
   private readonly checked: Workload[] = [];
   private readonly warnings = new Set<string>();
@@ -84,7 +86,11 @@ export class Workloads {
     const result = await this.steps.endOf(call);
     if (result === undefined) throw new UserError(EXIT.wrong, `the lab ended before the workload ${name} did`);
     this.conclude(workload, this.evaluate(workload));
-    return commands ? runsOf(result) : new Measuring(planned).end([result], operator.now, String).figures.workloads![0];
+    if (commands !== undefined) return runsOf(result);
+    const [figures] = new Measuring(planned).end([result], operator.now, String).figures.workloads ?? [];
+    if (figures !== undefined) return figures;
+    const check = { name: `workload ${name}`, held: false, detail: 'it has no figures', undecided: NO_REQUEST };
+    throw this.lab.errorOf(check, '', call.startedAt);
   }
 
   /** Brings the checks of these workloads to their end, and throws for one that fails. */
