@@ -3,7 +3,7 @@
 import { SECOND } from '@netreel/sim';
 import { type Anomaly, describeToleratedLoss, evidenceOf, judgeReadBack } from '@netreel/checkers';
 import { type CaveatGroup, readLoad, stateOf } from '@netreel/views';
-import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
+import type { Scenario, Step, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
 import { commandCaveats } from './evaluate-commands.js';
@@ -21,9 +21,10 @@ export interface JudgedCheck extends CheckOutcome {
 
 export const countsAsFailure = (check: JudgedCheck): boolean => stateOf(check) === 'failed' || check.isSuspect === true;
 
-/** One check for each such workload. It fails if the workload left no history. */
-export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): JudgedCheck[] {
-  return checkedWorkloadsOf(scenario, results).map(({ workload, check, result, judged }): JudgedCheck => {
+/** One check for each such workload, or for `only`. It fails if the workload left no history. */
+export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[], only?: Step): JudgedCheck[] {
+  const judgedSteps = only ? { steps: [only] } : scenario;
+  return checkedWorkloadsOf(judgedSteps, results).map(({ workload, check, result, judged }): JudgedCheck => {
     const name = `${check.name} of ${workload.name}`;
     const anomaly = judged === undefined ? anomalyWithoutHistory(result) : judged.anomaly;
     if (anomaly === undefined) {
@@ -69,7 +70,10 @@ export function workloadCaveats(
   ];
 }
 
-function checkedWorkloadsOf({ steps, meanwhile = [] }: Scenario, results: readonly StepResult[]) {
+function checkedWorkloadsOf(
+  { steps, meanwhile = [] }: Pick<Scenario, 'steps' | 'meanwhile'>,
+  results: readonly StepResult[],
+) {
   return [...steps, ...meanwhile].flatMap((step) => {
     const workload = step.kind === 'command' ? step.workload : undefined;
     const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
