@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import type { NetworkHistory } from '@netreel/host';
 import type { Include } from '../expand.js';
-import { TableError } from '../links/table.js';
+import { TableError, type Text, textOf } from '../links/table.js';
 import type { ScenarioSource } from '../position.js';
 import type { ShareFolders } from '../share.js';
-import { readTextFile } from '../text-file.js';
 import { carriedText, isCarried, readCarried } from './carried.js';
+import { bytesOf, decodedText, wholeOf } from './input.js';
 import { readIperf } from './readers/iperf.js';
 import { readMahimahi } from './readers/mahimahi.js';
 import { isPingOutput, readPing } from './readers/ping.js';
@@ -22,16 +22,19 @@ const EXPECTED = `${EXPECTED_HEADER}, the output of ping -D or iperf3 -J, or Mah
 export const isInline = (value: string): boolean => value.trim().includes('\n');
 
 /** Throws a TableError. */
-export function readHistoryText(text: string): NetworkHistory {
-  if (isCarried(text)) return readCarried(text);
+export const readHistoryText = (text: string): NetworkHistory => readText(textOf(text));
+
+function readText(input: Text): NetworkHistory {
+  if (isCarried(input.head)) return readCarried(wholeOf(input));
+  if (isPingOutput(input.head)) return readPing(input);
+  const text = wholeOf(input);
   if (/^\s{0,9}\{\s*"/m.test(text)) return readIperf(text);
-  if (isPingOutput(text)) return readPing(text);
   return readHistoryTable(text) ?? readMahimahi(text, EXPECTED);
 }
 
 /** Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
 export function readHistoryFile(path: string, others?: OtherHistories): NetworkHistory | undefined {
-  return others?.(path) ?? (existsSync(path) ? readHistoryText(readTextFile(path)) : undefined);
+  return others?.(path) ?? (existsSync(path) ? readText(decodedText(bytesOf(path))) : undefined);
 }
 
 /** By path. The runs of a sweep have one `ShareFolders`, and so read each file once. */

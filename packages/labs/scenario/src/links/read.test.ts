@@ -97,19 +97,6 @@ it.each([
   expect(readTrace(text)).toEqual({ latency: { timesNs: [0, 2e9], periodNs: 4e9, values: [10e6, 40e6] } });
 });
 
-it('a probe of ping without an answer is an outage, and a late or second answer is none', () => {
-  const { latency, loss } = readTrace(`PING h (192.0.2.1) 56(84) bytes of data.
-[102.000] no answer yet for icmp_seq=2
-[102.020] 64 bytes from h: icmp_seq=3 ttl=5 time=20.0 ms
-[102.030] 64 bytes from h: icmp_seq=3 ttl=5 time=30.0 ms (DUP!)
-[102.500] 64 bytes from h: icmp_seq=2 ttl=5 time=1500 ms
-[103.001] From g icmp_seq=4 Destination Host Unreachable
-[104.040] 64 bytes from h: icmp_seq=5 ttl=5 time=40.0 ms
-6 packets transmitted, 3 received`);
-  expect(loss).toEqual({ timesNs: [0, 1e9, 2e9, 3e9, 4e9, 5e9], periodNs: 6e9, values: [1e6, 0, 0, 1e6, 0, 1e6] });
-  expect(latency!.values).toEqual([750e6, 750e6, 10e6, 10e6, 20e6, 20e6]);
-});
-
 it("iperf3's payload becomes a rate of frames, as the receiver saw it", () => {
   const intervals = [1448, 0].map((rate) => ({ sum: { seconds: 0.5, bits_per_second: rate } }));
   const sent = [{ sum: { seconds: 1, bits_per_second: 9000, sender: true } }];

@@ -18,6 +18,17 @@ export class TableError extends Error {
   }
 }
 
+/** A text that may be too long to hold. */
+export interface Text {
+  readonly size: number;
+  /** Enough of its beginning to tell its format. */
+  readonly head: string;
+  /** Each ends with a line. Each call begins anew. */
+  pieces(): Iterable<string>;
+}
+
+export const textOf = (text: string): Text => ({ size: text.length, head: text.slice(0, 1 << 16), pieces: () => [text] });
+
 export interface Row {
   readonly line: number;
   readonly cells: readonly string[];

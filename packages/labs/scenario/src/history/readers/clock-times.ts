@@ -13,7 +13,7 @@ export interface TimeCell {
 /** From 1973 to 2286. The range is narrow enough for a number's size to tell its unit. */
 const [EPOCH_NS_MIN, EPOCH_NS_MAX] = [1e17, 1e19];
 const NUMBER = /^\d+(?:[.,]\d+)?(?:e\+?\d+)?$/i;
-const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+export const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const DATE_AND_TIME = /^(.*?)[T ,@]*(?:(\d\d?)(:\d\d(?::\d\d(?:[.,]\d+)?)?) ?([ap]m)? ?(Z|UTC|GMT|[+-][\d:]+)?)?$/i;
 const DATE_LENGTH_MAX = 60;
 

@@ -10,8 +10,13 @@ export type Timing = Omit<StepSeries, 'values'>;
 export function timingOf(times: readonly number[]): Timing {
   const timesNs = times.map((time) => Math.round(time - times[0]!));
   const periodNs = timesNs.length === 1 ? SECOND : 2 * timesNs.at(-1)! - timesNs.at(-2)!;
-  if (!Number.isSafeInteger(periodNs)) throw new TableError('the history is longer than a run can last: 104 days');
-  return { timesNs, periodNs };
+  return { timesNs, periodNs: checkedLength(periodNs) };
+}
+
+/** Throws a TableError. */
+export function checkedLength(ns: number): number {
+  if (!Number.isSafeInteger(ns)) throw new TableError('the history is longer than a run can last: 104 days');
+  return ns;
 }
 
 /** The history of a source that has one path, and does not name its ends. */

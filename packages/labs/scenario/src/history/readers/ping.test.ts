@@ -1,0 +1,136 @@
+import { meanOf, outagesOf } from '@netreel/host';
+import { RandomStream, SECOND } from '@netreel/sim';
+import { readHistoryText } from '../read.js';
+
+const BEGIN_MS = Date.parse('2026-12-31T23:59:50Z');
+/** One probe a second: 20 ms, then 80 ms from second 5, and an outage from second 8 to 13. */
+const ROUND_TRIPS = Array.from({ length: 30 }, (_, probe) => (probe >= 8 && probe < 13 ? 0 : probe < 5 ? 20 : 80));
+
+const lines = (line: (probe: number, ms: number, at: Date) => string, roundTrips = ROUND_TRIPS): string =>
+  roundTrips.map((ms, probe) => line(probe, ms, new Date(BEGIN_MS + probe * 1000 + ms))).join('\n');
+const reply = (probe: number, ms: number): string =>
+  ms === 0 ? '' : `64 bytes from 192.0.2.1: icmp_seq=${(probe + 1) % 65_536} ttl=60 time=${ms} ms`;
+const epoch = (at: Date): string => `[${(at.getTime() / 1000).toFixed(6)}]`;
+const stamped = (probe: number, ms: number, at: Date): string => (ms === 0 ? '' : `${epoch(at)} ${reply(probe, ms)}`);
+const time = (at: Date): string => at.toISOString().slice(11, 23);
+const fping = (probe: number, ms: number): string => `db : [${probe}], ${ms ? `64 bytes, ${ms}.0 ms` : 'timed out'} (1 avg)`;
+const HEADER = 'PING db (192.0.2.1) 56(84) bytes of data.\n';
+const BSD_HEADER = 'PING db (192.0.2.1): 56 data bytes\n';
+
+const inSeconds = (text: string): number[][] =>
+  outagesOf(readHistoryText(text).paths[0]!).map(({ fromNs, untilNs }) => [fromNs / SECOND, untilNs / SECOND]);
+const logOf = (pattern: string): string => lines(stamped, [...pattern].map((sign) => (sign === '.' ? 20 : 0)));
+
+it.each([
+  ['-D', HEADER + lines(stamped), true],
+  ['no times', HEADER + lines(reply), false],
+  ['-O', HEADER + lines((n, ms, at) => stamped(n, ms, at) || `${epoch(at)} no answer yet for icmp_seq=${n + 1}`), true],
+  ['BusyBox', BSD_HEADER + lines((n, ms) => reply(n - 1, ms).replace('icmp_', '')), false],
+  ['macOS', BSD_HEADER + lines((n, ms, at) => `${time(at)} ${reply(n - 1, ms) || `Request timeout for icmp_seq ${n}`}`), false],
+  ['ping6', `PING6(56=40+8+8 bytes) ::2 --> db\n${lines((n, ms) => (ms ? `16 bytes from ::1, icmp_seq=${n} hlim=9 time=${ms} ms` : ''))}`, false],
+  ['German', HEADER + lines((n, ms) => reply(n, ms).replace('bytes from', 'Bytes von').replace(/time=\d+/, `Zeit=${ms},0`)), false],
+  ['journald', HEADER + lines((n, ms, at) => `${at.toISOString().replace('Z', '+0000')} web ping[2031]: ${reply(n, ms)}`), true],
+  ['ts', HEADER + lines((n, ms, at) => `${n < 10 ? 'Dec 31' : 'Jan 01'} ${time(at)} ${reply(n, ms)}`), false],
+  ['fping -D', lines((n, ms, at) => `${epoch(at)} ${fping(n, ms)}`), true],
+  ['fping -C', `${lines(fping)}\n\ndb : ${ROUND_TRIPS.map((ms) => (ms ? `${ms}.0` : '-')).join(' ')}`, false],
+  ['fping -C -q', `db : ${ROUND_TRIPS.map((ms) => (ms ? `${ms}.0` : '-')).join(' ')}`, false],
+])('reads the same incident from %s', (_, text, isDated) => {
+  const { paths, beganAtMs } = readHistoryText(text);
+  const periodNs = 30 * SECOND;
+  expect(beganAtMs).toBe(isDated ? BEGIN_MS : undefined);
+  expect(paths).toEqual([
+    {
+      from: '',
+      to: 'db',
+      isRoundTrip: true,
+      delayNs: { timesNs: [0, 5e9], values: [20e6, 80e6], periodNs },
+      lossPpm: { timesNs: [0, 8e9, 13e9], values: [0, 1e6, 0], periodNs },
+    },
+  ]);
+});
+
+it('takes whole seconds from date, also for faster probes', () => {
+  const text = lines((n, ms) => `${new Date(BEGIN_MS + n * 200).toUTCString()}: ${reply(n, ms)}`);
+  expect(inSeconds(text)).toHaveLength(1);
+  expect(readHistoryText(text).lengthNs / SECOND).toBeCloseTo(6, 0);
+  expect(readHistoryText(text).beganAtMs).toBe(BEGIN_MS - 20);
+});
+
+it('without times, the summary gives the pace and the losses at the end', () => {
+  const text = `${HEADER}${lines(reply)}\n41 packets transmitted, 25 received, 39% packet loss, time 20000ms`;
+  expect(inSeconds(text)).toEqual([[4, 6.5], [15, 20.5]]);
+  expect(readHistoryText(HEADER + lines(reply)).notes).toContainEqual(expect.stringContaining('1 s apart'));
+});
+
+it('a late or second answer is no loss, and a loss that ICMP explains is an outage', () => {
+  const text = `${HEADER}[100.020] ${reply(0, 20)}
+[102.000] no answer yet for icmp_seq=2
+[102.020] ${reply(2, 20)}
+[102.030] ${reply(2, 30)} (DUP!)
+[102.500] ${reply(1, 1500)}
+[103.001] From g icmp_seq=4 Destination Host Unreachable
+[104.040] ${reply(4, 40)}
+[105.040] 64 bytes from 192.0.2.1: icmp_seq=6 tt`;
+  expect(readHistoryText(text).paths[0]).toMatchObject({
+    delayNs: { timesNs: [0, 1e9, 2e9, 4e9], values: [20e6, 1500e6, 20e6, 40e6] },
+    lossPpm: { timesNs: [0, 3e9, 4e9], values: [0, 1e6, 0], periodNs: 5e9 },
+  });
+});
+
+it.each([1, 5, 20, 50])('%d%% of random loss stays a rate, and an outage within it stays one', (percent) => {
+  const random = new RandomStream(1, 'ping');
+  const isLost = (probe: number): boolean => (probe >= 2000 && probe < 2020) || random.chance(percent, 100);
+  const pattern = `.${Array.from({ length: 4000 }, (_, probe) => (isLost(probe + 1) ? 'x' : '.')).join('')}.`;
+  const lost = pattern.replaceAll('.', '').length;
+  const outages = inSeconds(logOf(pattern));
+  expect(meanOf(readHistoryText(logOf(pattern)).paths[0]!.lossPpm!) / 1e6).toBeCloseTo(lost / pattern.length, 4);
+  expect(outages.filter(([from, until]) => from! <= 2000 && until! >= 2020)).toHaveLength(1);
+  expect(outages.reduce((sum, [from, until]) => sum + until! - from!, -20)).toBeLessThan(0.1 * lost);
+});
+
+it('a flapping link has outages, and a single loss is none', () => {
+  expect(inSeconds(logOf(`${'......xxxxxx'.repeat(10)}.`))).toHaveLength(10);
+  const { lossPpm } = readHistoryText(logOf(`${'.'.repeat(50)}x${'.'.repeat(50)}`)).paths[0]!;
+  expect(lossPpm).toMatchObject({ timesNs: [0, 35e9, 66e9], values: [0, Math.round(1e6 / 31), 0] });
+});
+
+it('numbers wrap, and a run that follows without a header is no outage', () => {
+  const run = (count: number, afterMs: number): string =>
+    lines((n, ms, at) => stamped(n, ms, new Date(at.getTime() + afterMs)), Array.from({ length: count }, () => 20));
+  const { lengthNs, paths } = readHistoryText(`${run(75_000, 0)}\n${run(10, 75_100_000)}`);
+  expect([lengthNs, paths[0]!.lossPpm]).toEqual([75_110 * SECOND, undefined]);
+});
+
+it('runs of one probe each take their times from their neighbours', () => {
+  const summary = (ms: number): string => `1 packets transmitted, ${ms ? '1 received, 0' : '0 received, 100'}% packet loss`;
+  expect(inSeconds(lines((_, ms, at) => `${HEADER}${stamped(0, ms, at)}\n${summary(ms)}`))).toEqual([[8, 13]]);
+});
+
+it('an outage at the end of a run does not last until the next run', () => {
+  const first = `${HEADER}${lines(stamped)}\n40 packets transmitted, 25 received, 37% packet loss`;
+  const second = HEADER + lines((n, ms, at) => stamped(n, ms, new Date(at.getTime() + 3_600_000)));
+  expect(inSeconds(`${first}\n${second}`)).toEqual([[8, 13], [30, 40], [3608, 3613]]);
+});
+
+it('goes on where the clock was set back', () => {
+  const text = lines((n, ms, at) => stamped(n, ms, new Date(at.getTime() - (n > 3 ? 3_600_000 : 0))));
+  expect(inSeconds(text)).toEqual([[8, 13]]);
+});
+
+it("fping's summaries give a path for each target, and the losses beside an outage belong to it", () => {
+  const block = (received: number, place: number): string => `[10:00:${15 + 5 * place}]
+a  : xmt/rcv/%loss = 5/${received}/0%${received ? ', min/avg/max = 1.0/20.0/30.0' : ''}
+bb : xmt/rcv/%loss = 5/5/0%, min/avg/max = 1.0/7.0/30.0\n`;
+  const text = `${[5, 5, 3, 0, 4, 5].map(block).join('')}\na  : xmt/rcv/%loss = 30/22/26%, min/avg/max = 1.0/20.0/30.0`;
+  expect(inSeconds(text)).toEqual([[13, 21]]);
+  expect(readHistoryText(text).paths.map(({ to, delayNs }) => [to, delayNs!.values])).toEqual([['a', [20e6]], ['bb', [7e6]]]);
+});
+
+it.each([
+  [`${HEADER}${lines(reply)}\n${HEADER}${lines(reply)}`, 'no times for 2 runs to db'],
+  [`${HEADER}\n9 packets transmitted, 9 received, 0% packet loss`, 'had 9 answers, and the file has 0'],
+  ['db : xmt/rcv/%loss = 5/5/0%', 'record with fping -D'],
+  [`${HEADER}\n99999999999 packets transmitted, 0 received, 100% packet loss`, 'at most 10,000,000'],
+])('refuses output %#', (text, problem) => {
+  expect(() => readHistoryText(text)).toThrow(problem);
+});

@@ -1,0 +1,87 @@
+// Values at the times of a source's clock, as the paths of a history.
+
+import type { HistoryPath, NetworkHistory } from '@netreel/host';
+import { MICROSECOND, MILLISECOND, type StepSeries } from '@netreel/sim';
+import { TableError } from '../../links/table.js';
+import { checkedLength } from './timing.js';
+
+export const ALL_PPM = 1_000_000;
+/** Of all paths together. */
+export const SAMPLES_MAX = 10_000_000;
+/** Samples that are so far apart keep their times to the millisecond, and others to the microsecond. */
+const COARSE_MS = 99;
+
+export const tooManySamples = (line?: number): TableError =>
+  new TableError(`a history has at most ${SAMPLES_MAX.toLocaleString('en')} samples; keep a part of the file`, line);
+
+/** Each value holds until the next. */
+export class Steps {
+  readonly timesMs: number[] = [];
+  readonly values: number[] = [];
+
+  /** Times must not fall. */
+  add(ms: number, value: number): void {
+    if (this.values.length > 0 && this.values[this.values.length - 1] === value) return;
+    this.timesMs.push(ms);
+    this.values.push(value);
+  }
+}
+
+export interface SampledPath {
+  readonly from: string;
+  readonly to: string;
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** The usual time between two samples. */
+  readonly intervalMs: number;
+  /** The first holds from the history's beginning. */
+  readonly roundTripsNs: Steps;
+  /** Nothing is lost before the first, and after `untilMs`. */
+  readonly lossesPpm: Steps;
+}
+
+/** `isDated` says that the times count from 1970. Throws a TableError. */
+export function sampledHistory(
+  { format, isDated, notes, caveats = [] }: { format: string; isDated: boolean; notes: string[]; caveats?: string[] },
+  sampled: readonly SampledPath[],
+): NetworkHistory {
+  const originMs = sampled.reduce((least, { fromMs }) => Math.min(least, fromMs), Infinity);
+  const gridNs = sampled.every(({ intervalMs }) => intervalMs >= COARSE_MS) ? MILLISECOND : MICROSECOND;
+  const nsOf = (ms: number): number => Math.max(0, Math.round(((ms - originMs) * MILLISECOND) / gridNs) * gridNs);
+  const lengthNs = checkedLength(sampled.reduce((most, { untilMs }) => Math.max(most, nsOf(untilMs)), gridNs));
+  const paths = sampled.map(({ from, to, untilMs, intervalMs, roundTripsNs, lossesPpm }): HistoryPath => {
+    // The paths of one recording end within an interval of each other.
+    if (nsOf(untilMs + intervalMs) < lengthNs) lossesPpm.add(untilMs, 0);
+    const lossPpm = seriesOf(lossesPpm, 0, nsOf, lengthNs);
+    const [firstNs] = roundTripsNs.values;
+    return {
+      from,
+      to,
+      isRoundTrip: true,
+      ...(firstNs !== undefined && { delayNs: seriesOf(roundTripsNs, firstNs, nsOf, lengthNs) }),
+      ...((firstNs === undefined || lossPpm.values.some((ppm) => ppm > 0)) && { lossPpm }),
+    };
+  });
+  return { format, ...(isDated && { beganAtMs: Math.round(originMs) }), lengthNs, paths, downtimes: [], notes, caveats };
+}
+
+/** Of two steps at one time, the later counts. The series takes over the arrays of `steps`, to save memory. */
+function seriesOf(steps: Steps, first: number, nsOf: (ms: number) => number, periodNs: number): StepSeries {
+  const { timesMs: times, values } = steps;
+  times.unshift(-Infinity);
+  values.unshift(first);
+  let count = 0;
+  for (let step = 0; step < times.length; step++) {
+    const ns = nsOf(times[step]!);
+    if (ns >= periodNs) break;
+    if (count > 0 && times[count - 1] === ns) count--;
+    if (count > 0 && values[count - 1] === values[step]) continue;
+    times[count] = ns;
+    values[count++] = values[step]!;
+  }
+  times.length = values.length = count;
+  return { timesNs: times, values, periodNs };
+}
+
+export const medianOf = (numbers: ArrayLike<number>): number | undefined =>
+  Float64Array.from(numbers).sort()[(numbers.length - 1) >> 1];
