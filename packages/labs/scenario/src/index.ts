@@ -105,5 +105,6 @@ export { describeHistory, writeDate, writeLength } from './history/describe.js';
 export { type OtherHistories, historiesOf, historyLookup, isInline, readHistoryFile } from './history/read.js';
 export { kindOfEnd } from './faults/ends.js';
 export { windowOf } from './history/window.js';
+export { packetsOf } from './history/readers/capture/file.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';
 export { TableError } from './links/table.js';

@@ -17,6 +17,8 @@ export interface PackedSeries {
 }
 
 const RADIX = 36;
+/** The words of a long series are joined in parts, so that few lie in memory at a time. */
+const PART_NUMBERS = 4_096;
 
 export function packSeries({ isRoundTrip, delayNs, lossPpm, bitsPerSecond: rate }: PathSeries): PackedSeries {
   return {
@@ -53,13 +55,21 @@ const commonDivisor = (one: number, other: number): number => (other === 0 ? one
 /** Of whole numbers from 0 on: their greatest common divisor, then each one's difference from the one before. */
 function pack(numbers: readonly number[]): string {
   const unit = numbers.reduce((divisor, number) => commonDivisor(number, divisor), 0) || 1;
-  const differences = numbers.map((number, place) => ((number - (numbers[place - 1] ?? 0)) / unit).toString(RADIX));
-  return `${unit.toString(RADIX)} ${differences.join(' ')}`;
+  const parts = [unit.toString(RADIX)];
+  for (let first = 0; first < numbers.length; first += PART_NUMBERS) {
+    const part = numbers.slice(first, first + PART_NUMBERS);
+    parts.push(part.map((number, place) => ((number - (numbers[first + place - 1] ?? 0)) / unit).toString(RADIX)).join(' '));
+  }
+  return parts.join(' ');
 }
 
 function unpack(text: string): number[] {
-  const words = text.split(' ');
-  const unit = parseInt(words.shift()!, RADIX);
-  let number = 0;
-  return words.map((word) => (number += parseInt(word, RADIX) * unit));
+  const unit = parseInt(text, RADIX);
+  const numbers: number[] = [];
+  for (let at = text.indexOf(' ') + 1, number = 0; at > 0; ) {
+    const end = text.indexOf(' ', at);
+    numbers.push((number += parseInt(text.slice(at, end < 0 ? undefined : end), RADIX) * unit));
+    at = end + 1;
+  }
+  return numbers;
 }

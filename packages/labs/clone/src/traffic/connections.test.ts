@@ -35,7 +35,7 @@ it.each([
 
 it.each([
   ['not a pcap', ''],
-  ['gunzip', '1f8b'.repeat(20)],
+  ["gzip's data is damaged", '1f8b'.repeat(20)],
   ['link type 105', pcap(105, ['00'])],
   ['larger than 16 MB', pcap(1, []) + 'ff'.repeat(16)],
   ['too short', `0a0d0d0a${'00'.repeat(20)}`],

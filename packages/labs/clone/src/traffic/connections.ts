@@ -1,6 +1,7 @@
 // The TCP connections in a capture, also inside VXLAN. Only headers are needed, so a short snapshot length will do.
 
 import { EXIT, UserError } from '@netreel/errors';
+import { packetsOf } from '@netreel/scenario';
 import {
   ETHERNET,
   ETHERTYPE,
@@ -15,7 +16,6 @@ import {
   ipv4HeaderBytes,
   tcpHeaderBytes,
 } from '@netreel/wire';
-import { packetsOf } from './capture-file.js';
 
 /** One direction of a connection. */
 export interface Stream {

@@ -7,16 +7,24 @@ import { TableError, type Text, textOf } from '../links/table.js';
 import type { ScenarioSource } from '../position.js';
 import type { ShareFolders } from '../share.js';
 import { carriedText, isCarried, readCarried } from './carried.js';
-import { bytesOf, decodedText, wholeOf } from './input.js';
+import { bytesOf, decodedText, mustFit, wholeOf } from './input.js';
+import { readCapture } from './readers/capture/capture.js';
+import { isCapture } from './readers/capture/file.js';
+import { isDockerEvents, readDockerEvents } from './readers/docker-events.js';
+import { readGrafana } from './readers/grafana.js';
 import { readIperf } from './readers/iperf.js';
 import { readMahimahi } from './readers/mahimahi.js';
 import { isPingOutput, readPing } from './readers/ping.js';
-import { EXPECTED_HEADER, readHistoryTable } from './readers/table.js';
+import { isPrometheus, readPrometheus } from './readers/prometheus.js';
+import { EXPECTED, refusalOf } from './readers/refusals.js';
+import { historyTableIn, isOwnHeading, readHistoryTable } from './readers/table.js';
 
 /** Reads the sources that later packages know, such as runs. Undefined for any other path. */
 export type OtherHistories = (path: string) => NetworkHistory | undefined;
 
-const EXPECTED = `${EXPECTED_HEADER}, the output of ping -D or iperf3 -J, or Mahimahi's milliseconds, one in each line`;
+const STREAMED_MEGABYTES_MAX = 2_000;
+/** Of the formats that are read as a whole. */
+const HELD_MEGABYTES_MAX = 100;
 
 /** A value with a line break is the history itself, and no file's name. */
 export const isInline = (value: string): boolean => value.trim().includes('\n');
@@ -24,17 +32,32 @@ export const isInline = (value: string): boolean => value.trim().includes('\n');
 /** Throws a TableError. */
 export const readHistoryText = (text: string): NetworkHistory => readText(textOf(text));
 
-function readText(input: Text): NetworkHistory {
-  if (isCarried(input.head)) return readCarried(wholeOf(input));
-  if (isPingOutput(input.head)) return readPing(input);
-  const text = wholeOf(input);
-  if (/^\s{0,9}\{\s*"/m.test(text)) return readIperf(text);
-  return readHistoryTable(text) ?? readMahimahi(text, EXPECTED);
-}
-
 /** Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
 export function readHistoryFile(path: string, others?: OtherHistories): NetworkHistory | undefined {
-  return others?.(path) ?? (existsSync(path) ? readText(decodedText(bytesOf(path))) : undefined);
+  const other = others?.(path);
+  if (other !== undefined || !existsSync(path)) return other;
+  const bytes = bytesOf(path);
+  mustFit(bytes, STREAMED_MEGABYTES_MAX, 'a history', 'keep a part, as with split, or editcap -s 128 for a capture');
+  return isCapture(bytes.head) ? readCapture(bytes) : readText(decodedText(bytes));
+}
+
+function readText(text: Text): NetworkHistory {
+  const { head } = text;
+  const whole = (kind: string): string => {
+    mustFit(text, HELD_MEGABYTES_MAX, kind, 'record a shorter time');
+    return wholeOf(text);
+  };
+  if (isCarried(head)) return readCarried(wholeOf(text));
+  if (isPrometheus(head)) return readPrometheus(whole('the JSON of Prometheus'));
+  if (isDockerEvents(head)) return readDockerEvents(text);
+  if (isPingOutput(head)) return readPing(text);
+  const refusal = refusalOf(head);
+  if (refusal !== undefined) throw new TableError(refusal);
+  if (/^\s{0,9}\{\s*"/m.test(head)) return readIperf(whole('the JSON of iperf3'));
+  const table = historyTableIn(text);
+  const exported = table?.header.cells.some(isOwnHeading) ? undefined : readGrafana(text);
+  if (exported !== undefined) return exported;
+  return table ? readHistoryTable(table) : readMahimahi(text, EXPECTED);
 }
 
 /** By path. The runs of a sweep have one `ShareFolders`, and so read each file once. */

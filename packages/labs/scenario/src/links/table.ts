@@ -46,43 +46,77 @@ const DECIMAL_POINT = /^\+?(?:0?\.\d+|[\d,]+\.(?:\d\d?|\d{4,})|(?:\d{4,}|\d+,\d{
 /** Digits in groups of three, and the sign that parts the groups. */
 const GROUPED = /^\+?[1-9]\d{0,2}([.,'’ ])\d{3}(?:\1\d{3})*(?!\d)/;
 
+const PLAIN = /^\d{1,15}(?:\.\d+)?$/;
+const KNOWN_CELLS_MAX = 10_000;
+/** A piece with any of these needs the full parser. */
+const NOT_SIMPLE = /[^\t\n\r !#-~]| {2}|\r(?!\n)/;
+
 export class Table {
-  private readonly hasDecimalCommas: boolean;
-  private readonly hasDecimalPoints: boolean;
+  private allRows: Row[] | undefined;
+  private decimals: { hasCommas: boolean; hasPoints: boolean } | undefined;
 
   /** The header is the first row with the most cells that `isHeading` knows. Undefined if none has `least`. */
-  static read(text: string, isHeading: (cell: string) => boolean, least: number): Table | undefined {
+  static read(given: string | Text, isHeading: (cell: string) => boolean, least: number): Table | undefined {
+    const text = typeof given === 'string' ? textOf(given) : given;
     let best: { header: Row; delimiter: string; count: number } | undefined;
     for (const delimiter of DELIMITERS) {
       // Spaces also part the words of a title.
       if (delimiter === ' ' && best !== undefined) break;
-      for (const header of rowsOf(text, delimiter, true)) {
+      for (const header of parsedRows(text.head, delimiter, 0, TOP_ROWS)) {
         const count = header.cells.filter(isHeading).length;
         if (header.cells.length > 1 && count > (best?.count ?? least - 1)) best = { header, delimiter, count };
       }
     }
-    if (best === undefined) return undefined;
-    const { header, delimiter } = best;
-    const rows = rowsOf(text, delimiter, false).filter(
-      ({ line, cells }) => line > header.line && !COMMENT.test(cells[0]!) && cells.join() !== header.cells.join(),
-    );
-    if (rows.length > ROWS_MAX) throw new TableError(`a table has at most ${ROWS_MAX} rows`);
-    const wide = rows.find(({ cells }) => cells.slice(header.cells.length).some((cell) => cell !== ''));
-    if (wide !== undefined) {
-      const advice = delimiter === ',' ? '; write numbers with a decimal point, and no thousands separator' : '';
-      throw new TableError(`this row has more cells than the header in line ${header.line}${advice}`, wide.line);
-    }
-    return new Table(header, rows, delimiter);
+    return best && new Table(best.header, text, best.delimiter);
   }
 
   private constructor(
     readonly header: Row,
-    readonly rows: readonly Row[],
+    private readonly text: Text,
     private readonly delimiter: string,
-  ) {
-    const has = (number: RegExp): boolean => rows.some(({ cells }) => cells.some((cell) => number.test(cell)));
-    this.hasDecimalCommas = has(DECIMAL_COMMA);
-    this.hasDecimalPoints = has(DECIMAL_POINT);
+  ) {}
+
+  /** Of a table that is small enough to hold. Throws a TableError. */
+  get rows(): readonly Row[] {
+    if (this.allRows !== undefined) return this.allRows;
+    const rows: Row[] = [];
+    for (const row of this.eachRow())
+      if (rows.push(row) > ROWS_MAX) throw new TableError(`a table has at most ${ROWS_MAX} rows`);
+    return (this.allRows = rows);
+  }
+
+  /** Throws a TableError. */
+  *eachRow(): Generator<Row, void> {
+    const { header, delimiter } = this;
+    for (const rows of rowsByPiece(this.text, delimiter)) {
+      for (const row of rows) {
+        const { line, cells } = row;
+        if (line <= header.line || COMMENT.test(cells[0]!)) continue;
+        if (cells[0] === header.cells[0] && cells.join() === header.cells.join()) continue;
+        if (cells.length > header.cells.length && cells.slice(header.cells.length).some((cell) => cell !== '')) {
+          const advice = delimiter === ',' ? '; write numbers with a decimal point, and no thousands separator' : '';
+          throw new TableError(`this row has more cells than the header in line ${header.line}${advice}`, line);
+        }
+        yield row;
+      }
+    }
+  }
+
+  /** As `quantity`, for a column of many rows, in which most cells repeat. */
+  quantities(column: number, unit: string, read: (text: string) => Spelled): (row: Row) => number {
+    const known = new Map<string, number>();
+    const perUnit = read(`1${unit}`);
+    return (row) => {
+      const cell = row.cells[column] ?? '';
+      let value = known.get(cell);
+      if (value !== undefined) return value;
+      // Times and raw values do not repeat, but most are plain numbers. A share has a limit to check.
+      if (known.size >= KNOWN_CELLS_MAX && typeof perUnit === 'number' && unit !== '%' && PLAIN.test(cell))
+        if (!(GROUPED.test(cell) && this.isAmbiguous(cell))) return Math.round(Number(cell) * perUnit);
+      value = this.quantity(row, column, unit, read);
+      if (known.size < KNOWN_CELLS_MAX) known.set(cell, value);
+      return value;
+    };
   }
 
   /** The quantity in a cell. `unit` applies if the cell has none. */
@@ -113,10 +147,21 @@ export class Table {
 
   /** Whether the point of `8.000`, or the comma of `8,000`, may part thousands. */
   private isAmbiguous(number: string): boolean {
-    if (number.includes(',')) return !this.hasDecimalCommas;
-    if (this.hasDecimalCommas || this.hasDecimalPoints) return this.hasDecimalCommas;
+    const { hasCommas, hasPoints } = (this.decimals ??= this.decimalSigns());
+    if (number.includes(',')) return !hasCommas;
+    if (hasCommas || hasPoints) return hasCommas;
     // Spreadsheets use semicolons where the comma begins decimals. Tabs also come from programs that print 12.345.
     return this.delimiter === ';' || (this.delimiter === '\t' && number.endsWith('00'));
+  }
+
+  private decimalSigns(): { hasCommas: boolean; hasPoints: boolean } {
+    const signs = { hasCommas: false, hasPoints: false };
+    for (const { line, cells } of this.eachRow()) {
+      if (line > ROWS_MAX) break;
+      signs.hasCommas ||= cells.some((cell) => DECIMAL_COMMA.test(cell));
+      signs.hasPoints ||= cells.some((cell) => DECIMAL_POINT.test(cell));
+    }
+    return signs;
   }
 }
 
@@ -131,8 +176,32 @@ export function headingOf(cell: string): { readonly name: string; readonly unit:
   return { name: name.toLowerCase(), unit: unit.replace(/ (?:per )?s$/i, '/s').replace(/^pct$/i, '%') };
 }
 
-function rowsOf(text: string, delimiter: string, isTop: boolean): Row[] {
+function* rowsByPiece(text: Text, delimiter: string): Generator<Row[], void> {
+  let [linesBefore, open] = [0, ''];
+  for (const piece of text.pieces()) {
+    const whole = open + piece;
+    // A quoted cell may go on in the next piece.
+    open = open === '' && piece.includes('"') && piece.split('"').length % 2 === 0 ? piece : '';
+    if (open !== '') continue;
+    const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n');
+    const isSimple = delimiter !== ' ' && !NOT_SIMPLE.test(whole);
+    yield isSimple ? splitRows(lines, delimiter, linesBefore) : parsedRows(whole, delimiter, linesBefore);
+    linesBefore += lines.length - 1;
+  }
+  yield parsedRows(open, delimiter, linesBefore);
+}
+
+/** Ten times as fast as the parser. */
+function splitRows(lines: readonly string[], delimiter: string, linesBefore: number): Row[] {
+  return lines
+    .map((text, place) => ({ line: linesBefore + place + 1, cells: text.split(delimiter).map((cell) => cell.trim()) }))
+    .filter(({ cells }) => cells.some((cell) => cell !== ''));
+}
+
+/** `most` is given for the top of a file, where the delimiter is only a guess. */
+function parsedRows(text: string, delimiter: string, linesBefore: number, most?: number): Row[] {
   const rows: Row[] = [];
+  const plain = (cell: string): string => (/^[!#-~]*$/.test(cell) ? cell : plainSpelling(cell).replace(/^"(.*)"$/, '$1'));
   try {
     parse(delimiter === ' ' ? text.replace(/[ \t]+/g, ' ').replace(/^# /gm, '') : text, {
       delimiter,
@@ -140,16 +209,16 @@ function rowsOf(text: string, delimiter: string, isTop: boolean): Row[] {
       relax_column_count: true,
       relax_quotes: true,
       skip_records_with_empty_values: true,
-      to: isTop ? TOP_ROWS : 2 * ROWS_MAX,
+      ...(most !== undefined && { to: most }),
       on_record: (cells, { lines }) => {
-        rows.push({ line: lines, cells: cells.map((cell) => plainSpelling(cell).replace(/^"(.*)"$/, '$1')) });
+        rows.push({ line: linesBefore + lines, cells: cells.map(plain) });
         return cells;
       },
     });
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    // At the top, the delimiter is only a guess.
-    if (!isTop) throw new TableError(error.message);
+    const message = error.message.replace(/(?<=line )\d+/, (line) => `${linesBefore + Number(line)}`);
+    if (most === undefined) throw new TableError(message);
   }
   return rows;
 }

@@ -1,7 +1,8 @@
 // Reads the packets of a pcap or pcapng file, one at a time (IETF drafts opsawg-pcap and opsawg-pcapng).
 
-import { closeSync, openSync, readSync } from 'node:fs';
-import { mustBeReadable, EXIT, UserError } from '@netreel/errors';
+import { EXIT, UserError } from '@netreel/errors';
+import { TableError } from '../../../links/table.js';
+import { type Bytes, bytesOf } from '../../input.js';
 
 export interface CapturedPacket {
   readonly seconds: number;
@@ -15,12 +16,25 @@ const BYTE_ORDER = 0x1a2b_3c4d;
 const BLOCK = { section: 0x0a0d_0d0a, interface: 1, packet: 6 } as const;
 const TIME_RESOLUTION = 9;
 const RECORD_BYTES_MAX = 16 << 20;
-const CHUNK_BYTES = 1 << 20;
 
-/** A last packet that is cut off, as when tcpdump is killed, is skipped. */
+export const isCapture = (head: Buffer): boolean =>
+  head.length >= 4
+  && [head.readUInt32LE(0), head.readUInt32BE(0)].some((magic) =>
+    [PCAP_MICROSECONDS, PCAP_NANOSECONDS, BLOCK.section].includes(magic),
+  );
+
+/** Throws a UserError. */
 export function* packetsOf(file: string): Generator<CapturedPacket> {
-  mustBeReadable(file);
-  const input = new Input(file);
+  try {
+    yield* packetsIn(bytesOf(file));
+  } catch (error) {
+    throw error instanceof TableError ? new UserError(EXIT.wrong, error.within(file)) : error;
+  }
+}
+
+/** A last packet that is cut off, as when tcpdump is killed, is skipped. Throws a TableError. */
+export function* packetsIn(bytes: Bytes): Generator<CapturedPacket> {
+  const input = new Input(bytes.chunks());
   try {
     const head = input.peek(24);
     const magics = head === undefined ? [] : [head.readUInt32LE(0), head.readUInt32BE(0)];
@@ -28,8 +42,7 @@ export function* packetsOf(file: string): Generator<CapturedPacket> {
     input.isLittleEndian = order === 0;
     if (magics[0] === BLOCK.section) yield* pcapng(input);
     else if (order >= 0) yield* pcap(input, magics[order] === PCAP_NANOSECONDS ? 1e-9 : 1e-6);
-    else
-      throw input.error(head?.readUInt16BE(0) === 0x1f8b ? 'unpack it with gunzip first' : 'not a pcap or pcapng file');
+    else throw new TableError('not a pcap or pcapng file');
   } finally {
     input.close();
   }
@@ -54,11 +67,11 @@ function* pcapng(input: Input): Generator<CapturedPacket> {
     }
     const block = input.take(input.number(head, 4));
     if (block === undefined) return;
-    if (block.length < (type === BLOCK.packet ? 32 : 12)) throw input.error('damaged: a block is too short');
+    if (block.length < (type === BLOCK.packet ? 32 : type === BLOCK.interface ? 20 : 12)) throw new TableError('damaged: a block is too short');
     if (type === BLOCK.interface) interfaces.push({ linkType: input.number(block, 8, 2), unit: unitOf(input, block) });
     if (type !== BLOCK.packet) continue;
     const source = interfaces[input.number(block, 8)];
-    if (source === undefined) throw input.error('damaged: a packet refers to an unknown interface');
+    if (source === undefined) throw new TableError('damaged: a packet refers to an unknown interface');
     yield {
       seconds: (input.number(block, 12) * 2 ** 32 + input.number(block, 16)) * source.unit,
       linkType: source.linkType,
@@ -78,28 +91,26 @@ function unitOf(input: Input, block: Buffer): number {
 
 class Input {
   isLittleEndian = true;
-  private readonly descriptor: number;
-  private unread = Buffer.alloc(0);
+  private buffer = Buffer.alloc(0);
+  private at = 0;
 
-  constructor(private readonly file: string) {
-    this.descriptor = openSync(file, 'r');
-  }
+  constructor(private readonly chunks: Generator<Buffer, void>) {}
 
   /** Undefined if the file ends sooner. */
   peek(count: number): Buffer | undefined {
-    if (count > RECORD_BYTES_MAX) throw this.error('damaged: a record is larger than 16 MB');
-    while (this.unread.length < count) {
-      const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-      const length = readSync(this.descriptor, chunk);
-      if (length === 0) return undefined;
-      this.unread = Buffer.concat([this.unread, chunk.subarray(0, length)]);
+    if (count > RECORD_BYTES_MAX) throw new TableError('damaged: a record is larger than 16 MB');
+    while (this.buffer.length - this.at < count) {
+      const { done, value } = this.chunks.next();
+      if (done) return undefined;
+      this.buffer = Buffer.concat([this.buffer.subarray(this.at), value]);
+      this.at = 0;
     }
-    return this.unread.subarray(0, count);
+    return this.buffer.subarray(this.at, this.at + count);
   }
 
   take(count: number): Buffer | undefined {
     const bytes = this.peek(count);
-    this.unread = this.unread.subarray(count);
+    this.at += count;
     return bytes;
   }
 
@@ -107,11 +118,7 @@ class Input {
     return this.isLittleEndian ? bytes.readUIntLE(at, width) : bytes.readUIntBE(at, width);
   }
 
-  error(problem: string): UserError {
-    return new UserError(EXIT.wrong, `${this.file}: ${problem}`);
-  }
-
   close(): void {
-    closeSync(this.descriptor);
+    this.chunks.return();
   }
 }

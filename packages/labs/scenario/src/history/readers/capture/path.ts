@@ -1,0 +1,84 @@
+// The two legs of a pair of addresses as one path.
+
+import { countBelow } from '@netreel/host';
+import { lossesOf } from '../losses.js';
+import { type SampledPath, Steps, medianOf } from '../samples.js';
+import { type Leg, type RoundTrips, roundedNs } from './leg.js';
+
+export const ROUND_TRIPS_MIN = 3;
+/** A prompt answer outweighs the delayed ones for so long before and after it. */
+const PROMPT_REACH_MS = 2_000;
+/** TCP's least timeout. Losses that are over sooner are a queue's overflow. */
+const OUTAGE_MS_MIN = 200;
+/** The near leg's packets show the losses if it has so many times as many, as in a download. */
+const DOWNLOAD_RATIO = 4;
+
+export interface End {
+  readonly address: string;
+  /** From the capture to this address and back. */
+  readonly leg: Leg;
+}
+
+type Sample = readonly [ms: number, roundTripMs: number];
+
+/** Undefined if the capture shows too few round trips. The path begins at the end that is nearer to the capture. */
+export function pathOf(
+  ends: readonly [End, End],
+  fromMs: number,
+  untilMs: number,
+): (SampledPath & { readonly isUpperBound: boolean }) | undefined {
+  const [near, far] = [...ends].sort(byDistance) as [End, End];
+  const samples = roundTripsOf(far.leg);
+  if (samples.length < ROUND_TRIPS_MIN) return undefined;
+  const { timesMs: nearTimes, valuesMs: nearValues } = near.leg.prompt;
+  const nearMs = withoutSpikes(nearValues);
+  const roundTripsNs = new Steps();
+  for (const [ms, farMs] of samples)
+    roundTripsNs.add(ms, roundedNs(farMs + (nearMs[Math.max(0, countBelow(nearTimes, ms) - 1)] ?? 0)));
+  const busier = near.leg.count > DOWNLOAD_RATIO * far.leg.count ? near : far;
+  const probes = busier.leg.probes();
+  return {
+    from: near.address,
+    to: far.address,
+    fromMs,
+    untilMs,
+    intervalMs: 100,
+    roundTripsNs,
+    lossesPpm: lossesOf({ ...probes, untilMs, outageMsMin: OUTAGE_MS_MIN }),
+    isUpperBound: far.leg.prompt.timesMs.length === 0,
+  };
+}
+
+/** By the routers on the way, and within one network by the quickest answers. An end that answers nothing asks. */
+function byDistance({ leg: one }: End, { leg: other }: End): number {
+  const usualMs = ({ prompt, delayed }: Leg): number =>
+    medianOf(prompt.valuesMs) ?? delayed.valuesMs.reduce((least, ms) => Math.min(least, ms), delayed.valuesMs[0] ?? -1);
+  return one.hops - other.hops || usualMs(one) - usualMs(other);
+}
+
+/** The prompt ones, and between them the delayed ones, less the wait that those have next to prompt ones. */
+function roundTripsOf({ prompt, delayed }: Leg): Sample[] {
+  const values = withoutSpikes(delayed.valuesMs);
+  const waits: number[] = [];
+  const apart: Sample[] = [];
+  delayed.timesMs.forEach((ms, place) => {
+    const beside = promptBeside(prompt, ms);
+    if (beside === undefined) apart.push([ms, values[place]!]);
+    else waits.push(values[place]! - beside);
+  });
+  const waitMs = Math.max(0, medianOf(waits) ?? 0);
+  const leastMs = [...prompt.valuesMs, ...values].reduce((least, ms) => Math.min(least, ms), Infinity);
+  return [
+    ...prompt.timesMs.map((ms, place): Sample => [ms, prompt.valuesMs[place]!]),
+    ...apart.map(([ms, value]): Sample => [ms, Math.max(leastMs, value - waitMs)]),
+  ].sort(([one], [other]) => one - other);
+}
+
+function promptBeside({ timesMs, valuesMs }: RoundTrips, ms: number): number | undefined {
+  const next = countBelow(timesMs, ms);
+  return valuesMs[[next - 1, next].find((place) => Math.abs(timesMs[place]! - ms) < PROMPT_REACH_MS) ?? -1];
+}
+
+/** A single high value is an answer that waited, or that was lost and sent again beyond the capture. */
+const withoutSpikes = (values: readonly number[]): number[] =>
+  values.map((value, place) => Math.min(value, Math.max(values[place - 1] ?? 0, values[place + 1] ?? 0) || value));

@@ -1,0 +1,84 @@
+// The containers that have had one name or one slot of a service, and the times at which none of them ran.
+
+import type { Downtime } from '@netreel/host';
+
+export type Attributes = Readonly<Record<string, string>>;
+
+export interface Gap {
+  readonly state: Downtime['state'];
+  readonly fromMs: number;
+  /** Infinity if nothing has returned. */
+  readonly untilMs: number;
+}
+
+interface Absence {
+  readonly id: string;
+  readonly state: Downtime['state'];
+  readonly fromMs: number;
+  /** How long it had run; Infinity if the events do not say. */
+  readonly ranMs: number;
+  /** It has ended by itself, with status 0. */
+  readonly isFinished: boolean;
+  isRemoved?: true;
+}
+
+const SIGKILL = /^(?:9|(?:SIG)?KILL)$/;
+/** A signal longer before the end, such as one that reloads a server, has not caused it. */
+const STOP_MS_MAX = 120_000;
+
+export class ContainerRuns {
+  static readonly ACTIONS = ['start', 'restart', 'kill', 'die', 'stop', 'pause', 'unpause', 'destroy'];
+  /** An end was left out as no downtime. */
+  hasEndedOnPurpose = false;
+  private readonly gaps: Gap[] = [];
+  /** By id: since when each runs. */
+  private readonly running = new Map<string, number>();
+  /** By id: the first signal of the latest attempt to end it. */
+  private readonly signals = new Map<string, { ms: number; isKill: boolean }>();
+  private readonly dead = new Set<string>();
+  private absence: Absence | undefined;
+
+  constructor(private readonly isTask: boolean) {}
+
+  /** `kill` and `oom` end nothing by themselves: `die` follows if the main process has ended. */
+  take(ms: number, action: string, id: string, { signal = '', exitCode, execDuration }: Attributes): void {
+    const sent = this.signals.get(id);
+    const cause = sent !== undefined && ms - sent.ms < STOP_MS_MAX ? sent : undefined;
+    if (action === 'kill' && cause === undefined) this.signals.set(id, { ms, isKill: SIGKILL.test(signal) });
+    else if (action === 'destroy' && this.absence?.id === id) this.absence.isRemoved = true;
+    else if (action === 'pause') this.absence ??= { id, state: 'paused', fromMs: ms, ranMs: Infinity, isFinished: false };
+    else if (action === 'unpause' && this.absence?.state === 'paused') this.close(ms);
+    else if (action === 'start' || (action === 'restart' && this.absence?.id === id)) {
+      this.close(ms);
+      this.running.set(id, ms);
+      this.dead.delete(id);
+    } else if ((action === 'die' || action === 'stop') && !this.dead.has(id)) {
+      const ranMs = execDuration === undefined ? ms - (this.running.get(id) ?? -Infinity) : Number(execDuration) * 1000;
+      const isAsked = cause !== undefined || action === 'stop';
+      const isOrderly = isAsked ? !cause?.isKill : exitCode === '0' || exitCode === '143';
+      this.dead.add(id);
+      this.running.delete(id);
+      this.signals.delete(id);
+      if (this.absence?.state === 'paused') this.close(ms);
+      // In an update, the successor may have started first.
+      if (this.running.size > 0) return;
+      const isFinished = !isAsked && exitCode === '0';
+      this.absence ??= { id, state: isOrderly ? 'stopped' : 'killed', fromMs: ms, ranMs, isFinished };
+    }
+  }
+
+  end(): readonly Gap[] {
+    this.close(Infinity);
+    return this.gaps;
+  }
+
+  private close(untilMs: number): void {
+    if (this.absence === undefined) return;
+    const { state, fromMs, ranMs, isFinished, isRemoved } = this.absence;
+    this.absence = undefined;
+    // A job is absent for longer than it runs. A task that does not return may run on another node.
+    const mayBeJob = isFinished || (this.isTask ? untilMs === Infinity && state !== 'paused' : isRemoved);
+    if (mayBeJob && untilMs - fromMs >= ranMs) this.hasEndedOnPurpose = true;
+    else this.gaps.push({ state, fromMs, untilMs });
+  }
+}
