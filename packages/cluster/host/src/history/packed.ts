@@ -58,18 +58,21 @@ function pack(numbers: readonly number[]): string {
   const parts = [unit.toString(RADIX)];
   for (let first = 0; first < numbers.length; first += PART_NUMBERS) {
     const part = numbers.slice(first, first + PART_NUMBERS);
-    parts.push(part.map((number, place) => ((number - (numbers[first + place - 1] ?? 0)) / unit).toString(RADIX)).join(' '));
+    parts.push(
+      part.map((number, place) => ((number - (numbers[first + place - 1] ?? 0)) / unit).toString(RADIX)).join(' '),
+    );
   }
   return parts.join(' ');
 }
 
 function unpack(text: string): number[] {
   const unit = parseInt(text, RADIX);
-  const numbers: number[] = [];
-  for (let at = text.indexOf(' ') + 1, number = 0; at > 0; ) {
-    const end = text.indexOf(' ', at);
-    numbers.push((number += parseInt(text.slice(at, end < 0 ? undefined : end), RADIX) * unit));
-    at = end + 1;
-  }
-  return numbers;
+  let [length, at, number] = [0, text.indexOf(' ') + 1, 0];
+  for (let space = at; space > 0; space = text.indexOf(' ', space) + 1) length++;
+  return Array.from({ length }, () => {
+    const end = text.indexOf(' ', at) + 1 || text.length + 1;
+    number += parseInt(text.slice(at, end - 1), RADIX) * unit;
+    at = end;
+    return number;
+  });
 }

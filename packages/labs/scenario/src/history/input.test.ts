@@ -24,7 +24,7 @@ it.each([
   const { timesNs, values } = history.paths[0]!.delayNs!;
   expect(timesNs).toHaveLength(ROWS);
   expect(timesNs.findIndex((ns, row) => ns !== row * 1e9 || values[row] !== (row + 0.5) * 1e6)).toBe(-1);
-  expect(JSON.stringify(readHistoryText(carriedText(history)))).toBe(JSON.stringify(history));
+  expect(readHistoryText(carriedText(history))).toEqual(history);
 });
 
 it('counts lines across pieces', () => {

@@ -9,7 +9,7 @@ const CHUNK_BYTES = 1 << 16;
 const MEGABYTE = 1_000_000;
 /** Node.js cannot unpack a stream synchronously, so the content lies in memory. */
 const UNPACKED_MEGABYTES_MAX = 250;
-const LINE_LENGTH_MAX = 64 * MEGABYTE;
+const LINE_LENGTH_MAX = 100 * MEGABYTE;
 const GZIP = 0x1f8b;
 
 export interface Bytes {
@@ -57,7 +57,9 @@ function unpacked(file: string, size: number): Buffer {
     // With this flush, a file that is cut off gives what it has.
     return gunzipSync(readFileSync(file), { maxOutputLength, finishFlush: constants.Z_SYNC_FLUSH });
   } catch (error) {
-    throw error instanceof RangeError ? tooLarge : new TableError(`gzip's data is damaged: ${(error as Error).message}`);
+    throw error instanceof RangeError
+      ? tooLarge
+      : new TableError(`gzip's data is damaged: ${(error as Error).message}`);
   }
 }
 

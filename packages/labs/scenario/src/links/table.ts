@@ -27,7 +27,11 @@ export interface Text {
   pieces(): Iterable<string>;
 }
 
-export const textOf = (text: string): Text => ({ size: text.length, head: text.slice(0, 1 << 16), pieces: () => [text] });
+export const textOf = (text: string): Text => ({
+  size: text.length,
+  head: text.slice(0, 1 << 16),
+  pieces: () => [text],
+});
 
 export interface Row {
   readonly line: number;
@@ -201,7 +205,8 @@ function splitRows(lines: readonly string[], delimiter: string, linesBefore: num
 /** `most` is given for the top of a file, where the delimiter is only a guess. */
 function parsedRows(text: string, delimiter: string, linesBefore: number, most?: number): Row[] {
   const rows: Row[] = [];
-  const plain = (cell: string): string => (/^[!#-~]*$/.test(cell) ? cell : plainSpelling(cell).replace(/^"(.*)"$/, '$1'));
+  const plain = (cell: string): string =>
+    /^[!#-~]*$/.test(cell) ? cell : plainSpelling(cell).replace(/^"(.*)"$/, '$1');
   try {
     parse(delimiter === ' ' ? text.replace(/[ \t]+/g, ' ').replace(/^# /gm, '') : text, {
       delimiter,

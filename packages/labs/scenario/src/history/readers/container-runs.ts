@@ -46,7 +46,8 @@ export class ContainerRuns {
     const cause = sent !== undefined && ms - sent.ms < STOP_MS_MAX ? sent : undefined;
     if (action === 'kill' && cause === undefined) this.signals.set(id, { ms, isKill: SIGKILL.test(signal) });
     else if (action === 'destroy' && this.absence?.id === id) this.absence.isRemoved = true;
-    else if (action === 'pause') this.absence ??= { id, state: 'paused', fromMs: ms, ranMs: Infinity, isFinished: false };
+    else if (action === 'pause')
+      this.absence ??= { id, state: 'paused', fromMs: ms, ranMs: Infinity, isFinished: false };
     else if (action === 'unpause' && this.absence?.state === 'paused') this.close(ms);
     else if (action === 'start' || (action === 'restart' && this.absence?.id === id)) {
       this.close(ms);

@@ -9,40 +9,80 @@ const plain = ([second, action, id, attributes, type = 'container']: Event): str
   return `${new Date(BEGIN_MS + second * 1000).toISOString().replace('Z', '000000+00:00')} ${type} ${action} ${id} (${list.join(', ')})`;
 };
 const json = ([second, Action, ID, Attributes, Type = 'container']: Event): string =>
-  JSON.stringify({ Type, Action, Actor: { ID, Attributes }, time: BEGIN_MS / 1000 + second, timeNano: (BEGIN_MS + second * 1000) * 1e6 });
+  JSON.stringify({
+    Type,
+    Action,
+    Actor: { ID, Attributes },
+    time: BEGIN_MS / 1000 + second,
+    timeNano: (BEGIN_MS + second * 1000) * 1e6,
+  });
 
 /** Each step is `SECOND ACTION ID`, and a signal or an exit status. */
 const steps = (attributes: Record<string, string>, text: string): Event[] =>
   text.split(', ').map((step) => {
     const [second, action, id, number] = step.split(' ') as [string, string, string, string?];
-    return [Number(second), action, id, { ...attributes, ...(number && { [action === 'kill' ? 'signal' : 'exitCode']: number }) }];
+    return [
+      Number(second),
+      action,
+      id,
+      { ...attributes, ...(number && { [action === 'kill' ? 'signal' : 'exitCode']: number }) },
+    ];
   });
 const WEB = { name: 'web', token: 'secret' };
-const compose = (number: number) => ({ 'name': `shop-web-${number}`, 'com.docker.compose.service': 'web', 'com.docker.compose.container-number': `${number}` });
+const compose = (number: number) => ({
+  'name': `shop-web-${number}`,
+  'com.docker.compose.service': 'web',
+  'com.docker.compose.container-number': `${number}`,
+});
 const TASK = { 'name': 'web.2.x', 'com.docker.swarm.service.name': 'web', 'com.docker.swarm.task.name': 'web.2.x' };
 const OTHER = steps({ name: 'db' }, '0 pause d, 100 unpause d');
 
 describe.each([plain, json])('docker events as %p', (write) => {
-  const read = (events: Event[]) => readHistoryText([...events, ...OTHER].sort(([a], [b]) => a - b).map(write).join('\n'));
+  const read = (events: Event[]) =>
+    readHistoryText(
+      [...events, ...OTHER]
+        .sort(([a], [b]) => a - b)
+        .map(write)
+        .join('\n'),
+    );
 
   it.each([
     ['a crash', steps(WEB, '5 oom a, 5 die a 137, 9 start a'), ['web killed 5 9']],
     ['a kill', steps(WEB, '5 kill a 9, 5 die a 137'), ['web killed 5 101']],
-    ['a slow stop', steps(WEB, '1 kill a 15, 11 kill a 9, 11 stop a, 11 die a 137, 12 start a, 12 restart a'), ['web stopped 11 12']],
+    [
+      'a slow stop',
+      steps(WEB, '1 kill a 15, 11 kill a 9, 11 stop a, 11 die a 137, 12 start a, 12 restart a'),
+      ['web stopped 11 12'],
+    ],
     ['a reload, and the end of a child', steps(WEB, '5 kill a 1, 6 oom a, 7 exec_die a 1'), []],
     ['a job', steps(WEB, '1 start a, 3 die a 0, 60 start a, 62 die a 0'), []],
-    ['a failing job with --rm', steps(WEB, '1 start a, 3 die a 1, 3 destroy a, 60 start b, 62 die b 1, 62 destroy b'), []],
+    [
+      'a failing job with --rm',
+      steps(WEB, '1 start a, 3 die a 1, 3 destroy a, 60 start b, 62 die b 1, 62 destroy b'),
+      [],
+    ],
     ['a removal', steps(WEB, '1 kill a 15, 2 die a 0, 3 destroy a'), []],
     ['a redeploy', steps(compose(1), '1 kill a 15, 2 die a 0, 3 destroy a, 6 start b, 7 stop a'), ['web stopped 2 6']],
     ['a replica', steps(compose(2), '2 die a 1, 6 start a'), ['web.2 killed 2 6']],
     ['a replaced task', steps(TASK, '2 die a 1, 7 start b, 9 destroy a'), ['web.2 killed 2 7']],
     ['a task that starts first', steps(TASK, '2 start b, 3 kill a 15, 4 die a 0'), []],
     ['a task that moves', steps(TASK, '2 die a 1'), []],
-    ['a node', ['down', 'ready'].map((state, n): Event => [4 + n, 'update', 'n', { 'name': 'host2', 'state.new': state }, 'node']), ['host2 killed 4 5']],
+    [
+      'a node',
+      ['down', 'ready'].map((state, n): Event => [
+        4 + n,
+        'update',
+        'n',
+        { 'name': 'host2', 'state.new': state },
+        'node',
+      ]),
+      ['host2 killed 4 5'],
+    ],
   ])('has the downtimes of %s', (_, events, expected) => {
     const history = read(events);
     const downtimes = history.downtimes.map(
-      ({ host, container, state, fromNs, untilNs }) => `${host}${container} ${state} ${fromNs / SECOND} ${untilNs / SECOND}`,
+      ({ host, container, state, fromNs, untilNs }) =>
+        `${host}${container} ${state} ${fromNs / SECOND} ${untilNs / SECOND}`,
     );
     expect([history.beganAtMs, downtimes]).toEqual([BEGIN_MS, ['db paused 0 100', ...expected]]);
     expect(JSON.stringify(history)).not.toContain('secret');
@@ -54,6 +94,8 @@ describe.each([plain, json])('docker events as %p', (write) => {
   });
 
   it('is refused if nothing goes down', () => {
-    expect(() => readHistoryText(steps(WEB, '1 start a, 2 die a 0').map(write).join('\n'))).toThrow(/1 container that finished/);
+    expect(() => readHistoryText(steps(WEB, '1 start a, 2 die a 0').map(write).join('\n'))).toThrow(
+      /1 container that finished/,
+    );
   });
 });

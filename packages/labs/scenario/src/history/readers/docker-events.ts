@@ -48,10 +48,12 @@ export function readDockerEvents(text: Text): NetworkHistory {
     if (type !== 'node' && (type !== 'container' || !ContainerRuns.ACTIONS.includes(action))) return;
     const names = attributes();
     const { name = id.slice(0, 12), 'state.new': state } = names;
-    if (type === 'node' && (state === 'down' || state === 'ready')) nodes.push({ ms: lastMs, host: name, isUp: state === 'ready' });
+    if (type === 'node' && (state === 'down' || state === 'ready'))
+      nodes.push({ ms: lastMs, host: name, isUp: state === 'ready' });
     if (type === 'node' || names['com.docker.compose.oneoff'] === 'True') return;
     const key = `${names[PROJECT]} ${serviceNamesOf(names).at(-1) ?? name}`;
-    if (!containers.has(key)) containers.set(key, { names: { ...names, name }, runs: new ContainerRuns(TASK in names) });
+    if (!containers.has(key))
+      containers.set(key, { names: { ...names, name }, runs: new ContainerRuns(TASK in names) });
     containers.get(key)!.runs.take(lastMs, action, id, names);
   });
   if (firstMs > lastMs) throw new TableError(`expected one event of Docker in each line; ${ADVICE}`);
@@ -61,8 +63,13 @@ export function readDockerEvents(text: Text): NetworkHistory {
   for (const { ms, host, isUp } of nodes) hosts.note(nsOf(ms), host, '', isUp ? 'up' : 'killed');
   const all = [...containers.values()];
   const nameOf = namer(all.map(({ names }) => names));
-  const downtimeOf = (container: string, { state, fromMs, untilMs }: Gap): Downtime =>
-    ({ host: '', container, state, fromNs: nsOf(fromMs), untilNs: Math.min(lengthNs, Math.max(nsOf(untilMs), nsOf(fromMs) + 1)) });
+  const downtimeOf = (container: string, { state, fromMs, untilMs }: Gap): Downtime => ({
+    host: '',
+    container,
+    state,
+    fromNs: nsOf(fromMs),
+    untilNs: Math.min(lengthNs, Math.max(nsOf(untilMs), nsOf(fromMs) + 1)),
+  });
   const downtimes = [
     ...hosts.until(lengthNs),
     ...all.flatMap(({ names, runs }) => runs.end().map((gap) => downtimeOf(nameOf(names), gap))),
@@ -70,13 +77,23 @@ export function readDockerEvents(text: Text): NetworkHistory {
   const ended = all.filter(({ runs }) => runs.hasEndedOnPurpose).length;
   const leftOut = `${counted(ended, 'container')} that finished a job, or did not return after a removal or as a swarm's task`;
   if (downtimes.length === 0)
-    throw new TableError(`no container or node goes down in these events${ended > 0 ? `, except ${leftOut}` : ''}; ${ADVICE}`);
+    throw new TableError(
+      `no container or node goes down in these events${ended > 0 ? `, except ${leftOut}` : ''}; ${ADVICE}`,
+    );
   const notes = [
     'The events show when containers ran, and not when they answered.',
     ended > 0 && `Left out: ${leftOut}.`,
     nodes.length > 0 && 'A swarm does not know why a node is down, so the node counts as one that has lost its power.',
   ].filter((note) => note !== false);
-  return { format: 'docker events', beganAtMs: Math.round(firstMs), lengthNs, paths: [], downtimes, notes, caveats: [] };
+  return {
+    format: 'docker events',
+    beganAtMs: Math.round(firstMs),
+    lengthNs,
+    paths: [],
+    downtimes,
+    notes,
+    caveats: [],
+  };
 }
 
 /** The name by which a fault finds such a container in a lab. */

@@ -48,7 +48,10 @@ export function readGrafana(text: Text): NetworkHistory | undefined {
     if (!all.has(key)) {
       const labels = Object.fromEntries(naming.map((place) => [headings[place]!, row.cells[place] ?? '']));
       const nameOf = (place: number) => (values.length > 0 ? nameInCells(labels) : nameIn(headings[place]!));
-      all.set(key, columns.map(({ place }) => ({ ...nameOf(place), timesMs: [], values: [] })));
+      all.set(
+        key,
+        columns.map(({ place }) => ({ ...nameOf(place), timesMs: [], values: [] })),
+      );
     }
     all.get(key)!.forEach((series, column) => columns[column]!.add(series, row, ms));
   }
@@ -98,7 +101,10 @@ function nameInCells({ __name__: name, ...labels }: Labels): { name: string; lab
   const legend = entries.find(([heading]) => /^(?:metric|series)$/i.test(heading));
   if (name !== undefined || legend === undefined) return { name: name ?? '', labels };
   const named = nameIn(legend[1]);
-  return { name: named.name, labels: { ...Object.fromEntries(entries.filter((each) => each !== legend)), ...named.labels } };
+  return {
+    name: named.name,
+    labels: { ...Object.fromEntries(entries.filter((each) => each !== legend)), ...named.labels },
+  };
 }
 
 function inOrder(series: Series): Metric {

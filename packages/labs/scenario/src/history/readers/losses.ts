@@ -47,7 +47,8 @@ export function lossesOf(probes: Probes): Steps {
     const meanGap = spell.length === 1 ? WINDOW : (tail.answersBefore - head.answersBefore) / (spell.length - 1);
     const margin = head.isOutage ? 0 : Math.ceil(meanGap / 2);
     const first = head.first - Math.min(margin, before ? Math.floor((head.first - before.end) / 2) : head.first);
-    const end = tail.end + Math.min(margin, after ? Math.ceil((after.first - tail.end) / 2) : outcomes.length - tail.end);
+    const end =
+      tail.end + Math.min(margin, after ? Math.ceil((after.first - tail.end) / 2) : outcomes.length - tail.end);
     steps.add(timesMs[first]!, Math.round((ALL_PPM * lostIn(spell)) / (end - first)));
     steps.add(endOf(probes, end, head.isOutage), 0);
   }

@@ -61,10 +61,14 @@ export function metricsHistory(
     `Read from ${[...used].map((name) => name || 'the values').join(', ')}.`,
     `A sample holds until the next, ${stepS} s later, and shows neither shorter changes nor their direction.`,
   ];
-  const isWhole = probes.some(({ readings, isIcmp }) => !isIcmp && readings.some(({ rank }) => rank === RANK.wholeProbe));
+  const isWhole = probes.some(
+    ({ readings, isIcmp }) => !isIcmp && readings.some(({ rank }) => rank === RANK.wholeProbe),
+  );
   const caveats = isWhole
-    ? ['has the durations of whole probes, which may take several round trips or time out; '
-      + 'add probe_success, and probe_icmp_duration_seconds or probe_http_duration_seconds']
+    ? [
+        'has the durations of whole probes, which may take several round trips or time out; '
+          + 'add probe_success, and probe_icmp_duration_seconds or probe_http_duration_seconds',
+      ]
     : [];
   return sampledHistory({ format, isDated, notes, caveats }, paths);
 }
@@ -126,14 +130,18 @@ function durationRank(name: string, { phase, type }: Labels): number | undefined
 
 /** smokeping_prober counts its requests, and sums up the answers in a histogram. */
 function counterReadings(metrics: readonly Metric[]): Reading[] {
-  const named = (end: string): Metric | undefined => metrics.find(({ name }) => /ping/.test(name) && name.endsWith(end));
+  const named = (end: string): Metric | undefined =>
+    metrics.find(({ name }) => /ping/.test(name) && name.endsWith(end));
   const [sum, count, requests] = [named('_seconds_sum'), named('_seconds_count'), named('_requests_total')];
   const ratios = (part: Metric, whole: Metric, kind: Reading['kind'], convert: (ratio: number) => number): Reading => {
     const parts = new Map(part.timesMs.map((ms, place) => [ms, part.values[place]!]));
     const [timesMs, values]: [number[], number[]] = [[], []];
     whole.timesMs.slice(1).forEach((ms, place) => {
       const beforeMs = whole.timesMs[place]!;
-      const [rise, wholeRise] = [parts.get(ms)! - parts.get(beforeMs)!, whole.values[place + 1]! - whole.values[place]!];
+      const [rise, wholeRise] = [
+        parts.get(ms)! - parts.get(beforeMs)!,
+        whole.values[place + 1]! - whole.values[place]!,
+      ];
       // A counter falls when its exporter restarts.
       if (!(rise >= 0 && wholeRise > 0)) return;
       timesMs.push(beforeMs);
@@ -150,8 +158,10 @@ function counterReadings(metrics: readonly Metric[]): Reading[] {
 function pathOf({ readings, isIcmp }: Probe): Omit<SampledPath, 'from' | 'to'> {
   const trips = readings.find(({ kind }) => kind === 'round trip');
   // A probe that fails reports a round trip of 0.
-  const loss = readings.find(({ kind }) => kind === 'loss')
-    ?? { timesMs: trips!.timesMs, values: trips!.values.map((ns) => (ns === 0 ? ALL_PPM : 0)) };
+  const loss = readings.find(({ kind }) => kind === 'loss') ?? {
+    timesMs: trips!.timesMs,
+    values: trips!.values.map((ns) => (ns === 0 ? ALL_PPM : 0)),
+  };
   const { timesMs, values } = loss;
   const intervalMs = medianOf(timesMs.slice(1).map((ms, place) => ms - timesMs[place]!)) ?? 1000;
   const untilMs = Math.max(...readings.map((reading) => reading.timesMs.at(-1)!)) + intervalMs;
@@ -178,8 +188,11 @@ function pathOf({ readings, isIcmp }: Probe): Omit<SampledPath, 'from' | 'to'> {
 /** The hosts of the target, and of the exporter if there are several. A name that comes again gets a number. */
 function endsOf(all: readonly Labels[]): { from: string; to: string }[] {
   const hostOf = (text = ''): string =>
-    text.replace(/^[a-z][\w+.-]*:\/\/(?:[^/]*@)?([^/?#]*).*$/i, '$1').replace(/^\[(.*)\](?::\d+)?$|^([^:]*):\d+$/, '$1$2');
-  const targetOf = (labels: Labels): string => TARGET_LABELS.find((name) => labels[name]) ?? Object.keys(labels)[0] ?? '';
+    text
+      .replace(/^[a-z][\w+.-]*:\/\/(?:[^/]*@)?([^/?#]*).*$/i, '$1')
+      .replace(/^\[(.*)\](?::\d+)?$|^([^:]*):\d+$/, '$1$2');
+  const targetOf = (labels: Labels): string =>
+    TARGET_LABELS.find((name) => labels[name]) ?? Object.keys(labels)[0] ?? '';
   const sources = all.map((labels) => (targetOf(labels) === 'instance' ? '' : hostOf(labels['instance'])));
   const hasSources = new Set(sources).size > 1;
   const seen = new Map<string, number>();

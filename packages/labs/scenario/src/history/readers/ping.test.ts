@@ -13,23 +13,49 @@ const reply = (probe: number, ms: number): string =>
 const epoch = (at: Date): string => `[${(at.getTime() / 1000).toFixed(6)}]`;
 const stamped = (probe: number, ms: number, at: Date): string => (ms === 0 ? '' : `${epoch(at)} ${reply(probe, ms)}`);
 const time = (at: Date): string => at.toISOString().slice(11, 23);
-const fping = (probe: number, ms: number): string => `db : [${probe}], ${ms ? `64 bytes, ${ms}.0 ms` : 'timed out'} (1 avg)`;
+const fping = (probe: number, ms: number): string =>
+  `db : [${probe}], ${ms ? `64 bytes, ${ms}.0 ms` : 'timed out'} (1 avg)`;
 const HEADER = 'PING db (192.0.2.1) 56(84) bytes of data.\n';
 const BSD_HEADER = 'PING db (192.0.2.1): 56 data bytes\n';
 
 const inSeconds = (text: string): number[][] =>
   outagesOf(readHistoryText(text).paths[0]!).map(({ fromNs, untilNs }) => [fromNs / SECOND, untilNs / SECOND]);
-const logOf = (pattern: string): string => lines(stamped, [...pattern].map((sign) => (sign === '.' ? 20 : 0)));
+const logOf = (pattern: string): string =>
+  lines(
+    stamped,
+    [...pattern].map((sign) => (sign === '.' ? 20 : 0)),
+  );
 
 it.each([
   ['-D', HEADER + lines(stamped), true],
   ['no times', HEADER + lines(reply), false],
   ['-O', HEADER + lines((n, ms, at) => stamped(n, ms, at) || `${epoch(at)} no answer yet for icmp_seq=${n + 1}`), true],
   ['BusyBox', BSD_HEADER + lines((n, ms) => reply(n - 1, ms).replace('icmp_', '')), false],
-  ['macOS', BSD_HEADER + lines((n, ms, at) => `${time(at)} ${reply(n - 1, ms) || `Request timeout for icmp_seq ${n}`}`), false],
-  ['ping6', `PING6(56=40+8+8 bytes) ::2 --> db\n${lines((n, ms) => (ms ? `16 bytes from ::1, icmp_seq=${n} hlim=9 time=${ms} ms` : ''))}`, false],
-  ['German', HEADER + lines((n, ms) => reply(n, ms).replace('bytes from', 'Bytes von').replace(/time=\d+/, `Zeit=${ms},0`)), false],
-  ['journald', HEADER + lines((n, ms, at) => `${at.toISOString().replace('Z', '+0000')} web ping[2031]: ${reply(n, ms)}`), true],
+  [
+    'macOS',
+    BSD_HEADER + lines((n, ms, at) => `${time(at)} ${reply(n - 1, ms) || `Request timeout for icmp_seq ${n}`}`),
+    false,
+  ],
+  [
+    'ping6',
+    `PING6(56=40+8+8 bytes) ::2 --> db\n${lines((n, ms) => (ms ? `16 bytes from ::1, icmp_seq=${n} hlim=9 time=${ms} ms` : ''))}`,
+    false,
+  ],
+  [
+    'German',
+    HEADER
+      + lines((n, ms) =>
+        reply(n, ms)
+          .replace('bytes from', 'Bytes von')
+          .replace(/time=\d+/, `Zeit=${ms},0`),
+      ),
+    false,
+  ],
+  [
+    'journald',
+    HEADER + lines((n, ms, at) => `${at.toISOString().replace('Z', '+0000')} web ping[2031]: ${reply(n, ms)}`),
+    true,
+  ],
   ['ts', HEADER + lines((n, ms, at) => `${n < 10 ? 'Dec 31' : 'Jan 01'} ${time(at)} ${reply(n, ms)}`), false],
   ['fping -D', lines((n, ms, at) => `${epoch(at)} ${fping(n, ms)}`), true],
   ['fping -C', `${lines(fping)}\n\ndb : ${ROUND_TRIPS.map((ms) => (ms ? `${ms}.0` : '-')).join(' ')}`, false],
@@ -58,7 +84,10 @@ it('takes whole seconds from date, also for faster probes', () => {
 
 it('without times, the summary gives the pace and the losses at the end', () => {
   const text = `${HEADER}${lines(reply)}\n41 packets transmitted, 25 received, 39% packet loss, time 20000ms`;
-  expect(inSeconds(text)).toEqual([[4, 6.5], [15, 20.5]]);
+  expect(inSeconds(text)).toEqual([
+    [4, 6.5],
+    [15, 20.5],
+  ]);
   expect(readHistoryText(HEADER + lines(reply)).notes).toContainEqual(expect.stringContaining('1 s apart'));
 });
 
@@ -96,20 +125,28 @@ it('a flapping link has outages, and a single loss is none', () => {
 
 it('numbers wrap, and a run that follows without a header is no outage', () => {
   const run = (count: number, afterMs: number): string =>
-    lines((n, ms, at) => stamped(n, ms, new Date(at.getTime() + afterMs)), Array.from({ length: count }, () => 20));
+    lines(
+      (n, ms, at) => stamped(n, ms, new Date(at.getTime() + afterMs)),
+      Array.from({ length: count }, () => 20),
+    );
   const { lengthNs, paths } = readHistoryText(`${run(75_000, 0)}\n${run(10, 75_100_000)}`);
   expect([lengthNs, paths[0]!.lossPpm]).toEqual([75_110 * SECOND, undefined]);
 });
 
 it('runs of one probe each take their times from their neighbours', () => {
-  const summary = (ms: number): string => `1 packets transmitted, ${ms ? '1 received, 0' : '0 received, 100'}% packet loss`;
+  const summary = (ms: number): string =>
+    `1 packets transmitted, ${ms ? '1 received, 0' : '0 received, 100'}% packet loss`;
   expect(inSeconds(lines((_, ms, at) => `${HEADER}${stamped(0, ms, at)}\n${summary(ms)}`))).toEqual([[8, 13]]);
 });
 
 it('an outage at the end of a run does not last until the next run', () => {
   const first = `${HEADER}${lines(stamped)}\n40 packets transmitted, 25 received, 37% packet loss`;
   const second = HEADER + lines((n, ms, at) => stamped(n, ms, new Date(at.getTime() + 3_600_000)));
-  expect(inSeconds(`${first}\n${second}`)).toEqual([[8, 13], [30, 40], [3608, 3613]]);
+  expect(inSeconds(`${first}\n${second}`)).toEqual([
+    [8, 13],
+    [30, 40],
+    [3608, 3613],
+  ]);
 });
 
 it('goes on where the clock was set back', () => {
@@ -123,7 +160,10 @@ a  : xmt/rcv/%loss = 5/${received}/0%${received ? ', min/avg/max = 1.0/20.0/30.0
 bb : xmt/rcv/%loss = 5/5/0%, min/avg/max = 1.0/7.0/30.0\n`;
   const text = `${[5, 5, 3, 0, 4, 5].map(block).join('')}\na  : xmt/rcv/%loss = 30/22/26%, min/avg/max = 1.0/20.0/30.0`;
   expect(inSeconds(text)).toEqual([[13, 21]]);
-  expect(readHistoryText(text).paths.map(({ to, delayNs }) => [to, delayNs!.values])).toEqual([['a', [20e6]], ['bb', [7e6]]]);
+  expect(readHistoryText(text).paths.map(({ to, delayNs }) => [to, delayNs!.values])).toEqual([
+    ['a', [20e6]],
+    ['bb', [7e6]],
+  ]);
 });
 
 it.each([

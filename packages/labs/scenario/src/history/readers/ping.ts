@@ -161,7 +161,8 @@ class PingOutput {
       timings.has('summary') && 'The probes have no times, and are spread evenly over the time in the summary.',
       this.summaries.size > 0 && 'A summary gives the mean round trip, and does not show which probes were lost.',
       logs.some(({ runs }) => runs > 1) && 'Between two runs, the last round trip holds.',
-      logs.some(({ wasSetBack }) => wasSetBack) && 'A time falls, so the later probes were moved to follow the earlier.',
+      logs.some(({ wasSetBack }) => wasSetBack)
+        && 'A time falls, so the later probes were moved to follow the earlier.',
       isDated && stamps.lacksZone && 'The dates give no offset from UTC, and count as UTC.',
     ];
     return sampledHistory({ format, isDated, notes: notes.filter((note) => note !== false) }, paths);

@@ -171,11 +171,18 @@ export class ProbeLog {
     const intervalMs = this.intervalMs();
     if (!this.isTimed) timesMs[0] = 0;
     this.fillTimes(intervalMs);
-    const roundTripsNs = new Steps();
-    outcomes.forEach((ns, place) => ns >= 0 && roundTripsNs.add(timesMs[place]!, ns));
-    const untilMs = timesMs.at(-1)! + intervalMs;
+    const [fromMs, untilMs] = [timesMs[0]!, timesMs.at(-1)! + intervalMs];
     const lossesPpm = lossesOf({ timesMs, outcomes, untilMs });
-    return { from: '', to: this.target, fromMs: timesMs[0]!, untilMs, intervalMs, roundTripsNs, lossesPpm };
+    // The log's arrays become those of the answers, because a month of probes is too large to copy.
+    let answers = 0;
+    for (let place = 0; place < outcomes.length; place++) {
+      if (outcomes[place]! < 0) continue;
+      timesMs[answers] = timesMs[place]!;
+      outcomes[answers++] = outcomes[place]!;
+    }
+    timesMs.length = outcomes.length = answers;
+    const roundTripsNs = new Steps(timesMs, outcomes);
+    return { from: '', to: this.target, fromMs, untilMs, intervalMs, roundTripsNs, lossesPpm };
   }
 
   /** Within a run, or else from run to run where each has one probe. */

@@ -14,11 +14,15 @@ const REFUSALS: readonly (readonly [signature: RegExp, problem: string])[] = [
     /^RRD\0|<rrd>|^\s*uptime\s+loss\s+median\b/,
     `a database of SmokePing or RRDtool has only consolidated values; record with fping -D -l HOST > ping.txt`,
   ],
-  [/^[^]{0,1000}\0/, `this file is neither text nor a pcap or pcapng capture; unpack it, or record with ${PING} or ${CAPTURE}`],
+  [
+    /^[^]{0,1000}\0/,
+    `this file is neither text nor a pcap or pcapng capture; unpack it, or record with ${PING} or ${CAPTURE}`,
+  ],
   [
     /\bLoss%\s+(?:Drop\s+)?(?:Rcv\s+)?Snt\b|"Loss%"|^Mtr_Version,|<MTR |WinMTR/m,
     `a report of mtr sums up each hop, and has no course over time; record with ${PING}`,
   ],
+  [/ min\/avg\/max\S* = |^\d+ packets transmitted, /m, `these are only summaries of ping; record with ${PING}`],
   [/^traceroute6? to /m, `traceroute shows one moment; record with ${PING}`],
   [
     /[=<] ?\d+ ?ms TTL=\d|^Pinging \S+ .*with \d+ bytes/m,
@@ -26,7 +30,10 @@ const REFUSALS: readonly (readonly [signature: RegExp, problem: string])[] = [
   ],
   [/^[\d:. -]+ (?:\S+ +\S+ +)?IP6? \S+ > \S+: /m, `this is the text that tcpdump prints; record with ${CAPTURE}`],
   [/^\[ ID\] Interval/m, 'this is the text that iperf prints; record with iperf3 -c HOST -R -J > iperf.json'],
-  [/^\S+ is (?:alive|unreachable)\b/m, 'fping has sent one probe to each target; record with fping -D -l HOST > ping.txt'],
+  [
+    /^\S+ is (?:alive|unreachable)\b/m,
+    'fping has sent one probe to each target; record with fping -D -l HOST > ping.txt',
+  ],
 ];
 
 /** Of the beginning of a file. */

@@ -16,8 +16,11 @@ export const tooManySamples = (line?: number): TableError =>
 
 /** Each value holds until the next. */
 export class Steps {
-  readonly timesMs: number[] = [];
-  readonly values: number[] = [];
+  /** Takes over the arrays. */
+  constructor(
+    readonly timesMs: number[] = [],
+    readonly values: number[] = [],
+  ) {}
 
   /** Times must not fall. */
   add(ms: number, value: number): void {
@@ -62,17 +65,27 @@ export function sampledHistory(
       ...((firstNs === undefined || lossPpm.values.some((ppm) => ppm > 0)) && { lossPpm }),
     };
   });
-  return { format, ...(isDated && { beganAtMs: Math.round(originMs) }), lengthNs, paths, downtimes: [], notes, caveats };
+  return {
+    format,
+    ...(isDated && { beganAtMs: Math.round(originMs) }),
+    lengthNs,
+    paths,
+    downtimes: [],
+    notes,
+    caveats,
+  };
 }
 
 /** Of two steps at one time, the later counts. The series takes over the arrays of `steps`, to save memory. */
 function seriesOf(steps: Steps, first: number, nsOf: (ms: number) => number, periodNs: number): StepSeries {
   const { timesMs: times, values } = steps;
-  times.unshift(-Infinity);
-  values.unshift(first);
+  if (values[0] !== first) {
+    times.unshift(-Infinity);
+    values.unshift(first);
+  }
   let count = 0;
   for (let step = 0; step < times.length; step++) {
-    const ns = nsOf(times[step]!);
+    const ns = step === 0 ? 0 : nsOf(times[step]!);
     if (ns >= periodNs) break;
     if (count > 0 && times[count - 1] === ns) count--;
     if (count > 0 && values[count - 1] === values[step]) continue;

@@ -181,7 +181,8 @@ class HistoryTable {
     const [from, to] = [this.cell(row, 'from'), this.cell(row, 'to')];
     const key = `${from}\n${to}`;
     let path = this.paths.get(key);
-    if (path === undefined) this.paths.set(key, (path = { from, to, line: row.line, endsNs: [], lines: {}, series: {} }));
+    if (path === undefined)
+      this.paths.set(key, (path = { from, to, line: row.line, endsNs: [], lines: {}, series: {} }));
     const { endsNs, lines } = path;
     if (atNs <= endsNs.at(-1)!) lines.notLater ??= row.line;
     if (atNs >= endsNs.at(-1)!) lines.notEarlier ??= row.line;
@@ -198,7 +199,10 @@ class HistoryTable {
       return ends.reduce((most, last) => Math.max(most, last[0]! + timingOf(last).periodNs), 0);
     }
     const isLate = (ns: number): boolean => ns >= ending.atNs;
-    if (paths.some(({ endsNs }) => endsNs.some(isLate)) || this.states.some((row) => row !== ending && isLate(row.atNs)))
+    if (
+      paths.some(({ endsNs }) => endsNs.some(isLate))
+      || this.states.some((row) => row !== ending && isLate(row.atNs))
+    )
       throw new TableError('the end must be later than all other rows', ending.line);
     return ending.atNs;
   }

@@ -27,10 +27,23 @@ const ipv6 = (from: number, protocol: number, payload: string): string =>
 const ETHERNET = `${'00'.repeat(12)}0800`;
 const plain = ([, from, protocol, payload]: Packet): string => ipv4(from, protocol, payload);
 
-function tcp(ms: number, from: number, port: number, flags: number, numbers: number[], data = '', stamps = [0, 0]): Packet {
+function tcp(
+  ms: number,
+  from: number,
+  port: number,
+  flags: number,
+  numbers: number[],
+  data = '',
+  stamps = [0, 0],
+): Packet {
   const ports = from === CLIENT ? hex(2, port, 80) : hex(2, 80, port);
   const options = `0101080a${hex(4, ...stamps)}`;
-  return [ms, from, 6, `${ports}${hex(4, ...numbers)}80${hex(1, flags)}ffff00000000${options}${Buffer.from(data).toString('hex')}`];
+  return [
+    ms,
+    from,
+    6,
+    `${ports}${hex(4, ...numbers)}80${hex(1, flags)}ffff00000000${options}${Buffer.from(data).toString('hex')}`,
+  ];
 }
 
 const inOrder = (packets: Packet[]): Packet[] => [...packets].sort(([one], [other]) => one - other);
@@ -40,16 +53,26 @@ function pcap(packets: Packet[], linkType = 1, frameOf = (packet: Packet) => ETH
     const [[ms], frame] = [packet, frameOf(packet)];
     return hex(4, BEGIN_S + Math.floor(ms / 1000), (ms % 1000) * perMs, frame.length / 2, frame.length / 2) + frame;
   });
-  return Buffer.from(`${perMs === 1e3 ? 'a1b2c3d4' : 'a1b23c4d'}00020004${hex(4, 0, 0, 999, linkType)}${records.join('')}`, 'hex');
+  return Buffer.from(
+    `${perMs === 1e3 ? 'a1b2c3d4' : 'a1b23c4d'}00020004${hex(4, 0, 0, 999, linkType)}${records.join('')}`,
+    'hex',
+  );
 }
 
 function pcapng(packets: Packet[]): Buffer {
-  const block = (type: number, body: string): string => hex(4, type, 12 + body.length / 2) + body + hex(4, 12 + body.length / 2);
+  const block = (type: number, body: string): string =>
+    hex(4, type, 12 + body.length / 2) + body + hex(4, 12 + body.length / 2);
   const blocks = inOrder(packets).map((packet) => {
     const frame = plain(packet);
-    return block(6, hex(4, 0) + hex(8, BEGIN_S * 1e6 + packet[0] * 1e3) + hex(4, frame.length / 2, frame.length / 2) + frame);
+    return block(
+      6,
+      hex(4, 0) + hex(8, BEGIN_S * 1e6 + packet[0] * 1e3) + hex(4, frame.length / 2, frame.length / 2) + frame,
+    );
   });
-  return Buffer.from(block(0x0a0d_0d0a, `1a2b3c4d00010000${'ff'.repeat(8)}`) + block(1, `00650000${hex(4, 0)}`) + blocks.join(''), 'hex');
+  return Buffer.from(
+    block(0x0a0d_0d0a, `1a2b3c4d00010000${'ff'.repeat(8)}`) + block(1, `00650000${hex(4, 0)}`) + blocks.join(''),
+    'hex',
+  );
 }
 
 const each = (count: number, packets: (place: number) => Packet[]): Packet[] =>
@@ -100,6 +123,13 @@ it('reads echoes, and takes a run of unanswered ones for an outage', () => {
   expect(outagesOf(path!)).toEqual([{ fromNs: 15e9, untilNs: 19.5e9 }]);
 });
 
+it('warns that the answers of a pinged machine may be its own', () => {
+  const echoes = each(5, (n) =>
+    [CLIENT, SERVER].map((from): Packet => [n * 1000, from, 1, `0${8 * (2 - from)}000000${hex(2, 7, n)}`]),
+  );
+  expect(read(pcap(echoes)).caveats).toEqual([expect.stringContaining('captured on 10.0.0.2')]);
+});
+
 /** The server answers after 30 ms of work. */
 const request = (n: number, ms: number, port = 4000): Packet[] => [
   tcp(ms, CLIENT, port, ACK, [101 + 6 * n, 501 + 2 * n], 'SECRET'),
@@ -115,9 +145,10 @@ it("takes retransmissions for an outage, leaves out the server's work, and keeps
   expect(carriedText(history)).not.toMatch(/SECRET/);
 });
 
-it('takes single retransmissions for a rate of loss', () => {
+it('takes single retransmissions for a rate of loss, once it is clear where the capture was taken', () => {
   const packets = each(90, (n) => [...(n % 9 === 4 ? [request(n, n * 1000)[0]!] : []), ...request(n, n * 1000 + 300)]);
-  const [path] = read(pcap(packets)).paths;
+  expect(() => read(pcap(packets))).toThrow('tcpdump -i any');
+  const [path] = read(pcap([...handshakes(1).slice(0, 3), ...packets])).paths;
   expect([meanOf(path!.lossPpm!) / 1e6, outagesOf(path!)]).toEqual([expect.closeTo(0.1, 2), []]);
 });
 

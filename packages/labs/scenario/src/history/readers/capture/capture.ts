@@ -2,7 +2,17 @@
 
 import type { NetworkHistory } from '@netreel/host';
 import { counted } from '@netreel/text';
-import { type Address, ICMP, ICMPV6_TYPE, ICMP_TYPE, PROTOCOL, TCP, formatAddress, read16, read32 } from '@netreel/wire';
+import {
+  type Address,
+  ICMP,
+  ICMPV6_TYPE,
+  ICMP_TYPE,
+  PROTOCOL,
+  TCP,
+  formatAddress,
+  read16,
+  read32,
+} from '@netreel/wire';
 import { TableError } from '../../../links/table.js';
 import type { Bytes } from '../../input.js';
 import { sampledHistory } from '../samples.js';
@@ -54,8 +64,12 @@ export function readCapture(bytes: Bytes): NetworkHistory {
     pairs.length > paths.length
       && `Left out for too few round trips: ${counted(pairs.length - paths.length, 'pair')} of addresses.`,
   ].filter((note) => note !== false);
+  const caveats = paths
+    .filter(({ mayBeLocal }) => mayBeLocal)
+    .slice(0, 1)
+    .map(({ to }) => `may have been captured on ${to}, whose own answers show no round trip; capture where ping runs`);
   // A simulator's capture counts from its own beginning.
-  return sampledHistory({ format: 'capture', isDated: capture.firstMs > 1e11, notes }, paths);
+  return sampledHistory({ format: 'capture', isDated: capture.firstMs > 1e11, notes, caveats }, paths);
 }
 
 class Capture {

@@ -67,7 +67,8 @@ function* pcapng(input: Input): Generator<CapturedPacket> {
     }
     const block = input.take(input.number(head, 4));
     if (block === undefined) return;
-    if (block.length < (type === BLOCK.packet ? 32 : type === BLOCK.interface ? 20 : 12)) throw new TableError('damaged: a block is too short');
+    if (block.length < (type === BLOCK.packet ? 32 : type === BLOCK.interface ? 20 : 12))
+      throw new TableError('damaged: a block is too short');
     if (type === BLOCK.interface) interfaces.push({ linkType: input.number(block, 8, 2), unit: unitOf(input, block) });
     if (type !== BLOCK.packet) continue;
     const source = interfaces[input.number(block, 8)];

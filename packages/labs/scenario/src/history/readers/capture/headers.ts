@@ -61,7 +61,8 @@ export function datagramIn(frame: Uint8Array, linkType: number, from = 0): Datag
   }
   const isOutgoing = (linkType === LINK.cooked ? frame[1] : linkType === LINK.cooked2 ? frame[10] : 0) === OUTGOING;
   const version = frame[at]! >> 4;
-  const datagram = version === 4 ? ipv4At(frame, at, isOutgoing) : version === 6 ? ipv6At(frame, at, isOutgoing) : undefined;
+  const datagram =
+    version === 4 ? ipv4At(frame, at, isOutgoing) : version === 6 ? ipv6At(frame, at, isOutgoing) : undefined;
   return datagram !== undefined && datagram.start + ICMP.LENGTH <= frame.length ? datagram : undefined;
 }
 

@@ -8,6 +8,8 @@ import { type Leg, type RoundTrips, roundedNs } from './leg.js';
 export const ROUND_TRIPS_MIN = 3;
 /** A prompt answer outweighs the delayed ones for so long before and after it. */
 const PROMPT_REACH_MS = 2_000;
+/** An end that can answer so soon is next to the capture. */
+const NEAR_MS = 1;
 /** TCP's least timeout. Losses that are over sooner are a queue's overflow. */
 const OUTAGE_MS_MIN = 200;
 /** The near leg's packets show the losses if it has so many times as many, as in a download. */
@@ -19,17 +21,20 @@ export interface End {
   readonly leg: Leg;
 }
 
+export interface CapturedPath extends SampledPath {
+  /** No answer was prompt. */
+  readonly isUpperBound: boolean;
+  /** Only one end has answered, and so soon that it may be the capturing machine. */
+  readonly mayBeLocal: boolean;
+}
+
 type Sample = readonly [ms: number, roundTripMs: number];
 
 /** Undefined if the capture shows too few round trips. The path begins at the end that is nearer to the capture. */
-export function pathOf(
-  ends: readonly [End, End],
-  fromMs: number,
-  untilMs: number,
-): (SampledPath & { readonly isUpperBound: boolean }) | undefined {
+export function pathOf(ends: readonly [End, End], fromMs: number, untilMs: number): CapturedPath | undefined {
   const [near, far] = [...ends].sort(byDistance) as [End, End];
   const samples = roundTripsOf(far.leg);
-  if (samples.length < ROUND_TRIPS_MIN) return undefined;
+  if (samples.length < ROUND_TRIPS_MIN || !isKnownAsNear(near.leg, far.leg)) return undefined;
   const { timesMs: nearTimes, valuesMs: nearValues } = near.leg.prompt;
   const nearMs = withoutSpikes(nearValues);
   const roundTripsNs = new Steps();
@@ -45,16 +50,32 @@ export function pathOf(
     intervalMs: 100,
     roundTripsNs,
     lossesPpm: lossesOf({ ...probes, untilMs, outageMsMin: OUTAGE_MS_MIN }),
+    mayBeLocal:
+      near.address !== far.address
+      && near.leg.hops === far.leg.hops
+      && near.leg.count === 0
+      && samples.every(([, ms]) => ms < NEAR_MS),
     isUpperBound: far.leg.prompt.timesMs.length === 0,
   };
 }
 
 /** By the routers on the way, and within one network by the quickest answers. An end that answers nothing asks. */
 function byDistance({ leg: one }: End, { leg: other }: End): number {
-  const usualMs = ({ prompt, delayed }: Leg): number =>
-    medianOf(prompt.valuesMs) ?? delayed.valuesMs.reduce((least, ms) => Math.min(least, ms), delayed.valuesMs[0] ?? -1);
+  // A leg that is pinged is the far one, however long the other's acknowledgments wait.
+  const isPinged = one.answering.has(0) || other.answering.has(0);
+  const usualMs = ({ prompt, delayed: { valuesMs } }: Leg): number => {
+    const leastMs = valuesMs.reduce((least, ms) => Math.min(least, ms), valuesMs[0] ?? -1);
+    return medianOf(prompt.valuesMs) ?? (isPinged ? -1 : leastMs);
+  };
   return one.hops - other.hops || usualMs(one) - usualMs(other);
 }
+
+/** Two ends that both wait before they acknowledge do not show which part of that time the network has taken. */
+const isKnownAsNear = ({ hops, prompt, delayed }: Leg, far: Leg): boolean =>
+  hops < far.hops
+  || prompt.valuesMs.length + far.prompt.valuesMs.length > 0
+  || delayed.valuesMs.length === 0
+  || delayed.valuesMs.some((ms) => ms < NEAR_MS);
 
 /** The prompt ones, and between them the delayed ones, less the wait that those have next to prompt ones. */
 function roundTripsOf({ prompt, delayed }: Leg): Sample[] {
