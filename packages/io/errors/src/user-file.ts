@@ -50,6 +50,7 @@ export function isDiskFull(error: unknown): boolean {
 
 function reasonOf(code: string, file: string | undefined, done: string): string | undefined {
   if (file === undefined || (code !== 'ENOENT' && code !== 'ENOTDIR')) return REASONS[code];
+  if (code === 'ENOTDIR' && isThere(file, statSync)) return 'it is not a folder';
   if (isThere(file, lstatSync)) return 'it is a dangling symbolic link';
   // Finds the first ancestor that is missing or is not a folder.
   let folder = dirname(file);

@@ -17,7 +17,7 @@ import { readMahimahi } from './readers/mahimahi.js';
 import { isPingOutput, readPing } from './readers/ping.js';
 import { isPrometheus, readPrometheus } from './readers/prometheus.js';
 import { EXPECTED, refusalOf } from './readers/refusals.js';
-import { historyTableIn, isOwnHeading, readHistoryTable } from './readers/table.js';
+import { readHistoryTable } from './readers/table.js';
 
 /** Reads the sources that later packages know, such as runs. Undefined for any other path. */
 export type OtherHistories = (path: string) => NetworkHistory | undefined;
@@ -54,10 +54,7 @@ function readText(text: Text): NetworkHistory {
   const refusal = refusalOf(head);
   if (refusal !== undefined) throw new TableError(refusal);
   if (/^\s{0,9}\{\s*"/m.test(head)) return readIperf(whole('the JSON of iperf3'));
-  const table = historyTableIn(text);
-  const exported = table?.header.cells.some(isOwnHeading) ? undefined : readGrafana(text);
-  if (exported !== undefined) return exported;
-  return table ? readHistoryTable(table) : readMahimahi(text, EXPECTED);
+  return readGrafana(text) ?? readHistoryTable(text) ?? readMahimahi(text, EXPECTED);
 }
 
 /** By path. The runs of a sweep have one `ShareFolders`, and so read each file once. */

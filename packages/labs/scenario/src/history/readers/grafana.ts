@@ -6,7 +6,7 @@ import { readDuration, readShare } from '../../spelling.js';
 import { clockColumn } from './clock-times.js';
 import { type Labels, type Metric, metricsHistory } from './metrics.js';
 import { SAMPLES_MAX, tooManySamples } from './samples.js';
-import { isTimeHeading } from './table.js';
+import { isOwnHeading, isTimeHeading } from './table.js';
 
 const ADVICE = 'give the panel a unit, and download its CSV under Inspect > Data with "Formatted data"';
 const NO_VALUE = /^(?:|null|undefined|nan|-|n\/a|no data)$/i;
@@ -23,10 +23,10 @@ interface Series extends Metric {
   isOther?: true;
 }
 
-/** Undefined if the text has no table with a column of dates. Throws a TableError. */
+/** Undefined if the text has no column of dates, or the columns of a history's own table. Throws a TableError. */
 export function readGrafana(text: Text): NetworkHistory | undefined {
   const table = Table.read(text, isTimeHeading, 1);
-  const [first] = table?.eachRow() ?? [];
+  const first = table && !table.header.cells.some(isOwnHeading) ? firstRowOf(table) : undefined;
   if (table === undefined || first === undefined) return undefined;
   const headings = table.header.cells;
   const time = headings.findIndex(isTimeHeading);
@@ -57,6 +57,17 @@ export function readGrafana(text: Text): NetworkHistory | undefined {
   }
   const metrics = [...all.values()].flat().map(inOrder);
   return metricsHistory({ format: 'Grafana', isDated: clock.firstMs !== undefined, advice: ADVICE }, metrics);
+}
+
+/** A sentence may look like a header, but the next one does not fit it. */
+function firstRowOf(table: Table): Row | undefined {
+  try {
+    const [first] = table.eachRow();
+    return first;
+  } catch (error) {
+    if (error instanceof TableError) return undefined;
+    throw error;
+  }
 }
 
 function cellReader(table: Table, place: number): (series: Series, row: Row, ms: number) => void {

@@ -42,7 +42,7 @@ it.each([
   ],
   [
     'formatted values',
-    ['sep=,', '"Time","db","db loss"', ...rows('20 ms,0%', '0.08 s,0%', ',100%', '80000 µs,0%').reverse()].join('\r\n'),
+    ['sep=,', 'Time,db,db loss', ...rows('20 ms,0%', '0.08 s,0%', ',100%', '80000 µs,0%').reverse()].join('\r\n'),
   ],
   [
     'raw values',
@@ -100,6 +100,7 @@ it.each([
   ['HOST: a  Loss%   Snt   Last\n 1.|-- gw  0.0%  10  0.3', /mtr.*ping -D/],
   ['Reply from 192.0.2.1: bytes=32 time=45ms TTL=125', /Windows.*ping -D/],
   ['rtt min/avg/max/mdev = 1/2/3/1 ms', /only summaries.*ping -D/],
+  ['Started at noon\nand then it went on', /expected a header.*ping -D/],
   ['RRD\u00000003', /SmokePing.*fping -D/],
 ])('refuses file %#', (text, problem) => {
   expect(() => readHistoryText(text)).toThrow(problem);

@@ -29,6 +29,7 @@ const logOf = (pattern: string): string =>
 it.each([
   ['-D', HEADER + lines(stamped), true],
   ['no times', HEADER + lines(reply), false],
+  ['doubled lines', HEADER + lines((n, ms) => `${reply(n, ms)}\n${reply(n, ms)}`), false],
   ['-O', HEADER + lines((n, ms, at) => stamped(n, ms, at) || `${epoch(at)} no answer yet for icmp_seq=${n + 1}`), true],
   ['BusyBox', BSD_HEADER + lines((n, ms) => reply(n - 1, ms).replace('icmp_', '')), false],
   [

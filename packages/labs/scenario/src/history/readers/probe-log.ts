@@ -74,6 +74,9 @@ export class ProbeLog {
   /** `stampMs` is the time of the line. */
   note(sequence: number, outcome: number, stampMs: number | undefined): void {
     let place = this.placeOf(sequence, stampMs);
+    // The same line again.
+    const isLatest = place === this.outcomes.length - 1 && (stampMs === undefined || stampMs === this.latestStampMs);
+    if (isLatest && this.outcomes[place!] === outcome && outcome >= 0) return;
     if (place === undefined || (outcome >= 0 && this.outcomes[place]! >= 0)) {
       this.begin(undefined, undefined);
       place = this.placeOf(sequence, stampMs)!;

@@ -53,12 +53,11 @@ export function isOwnHeading(cell: string): boolean {
   return read !== undefined && (unit === '' || typeof read(`1${unit}`) === 'number');
 }
 
-/** Undefined if the text has no such header. */
-export const historyTableIn = (text: Text): Table | undefined =>
-  Table.read(text, (cell) => columnOf(cell) !== undefined, 2);
-
-/** Throws a TableError. */
-export const readHistoryTable = (table: Table): NetworkHistory => new HistoryTable(table).read();
+/** Undefined if the text has no such header. Throws a TableError. */
+export function readHistoryTable(text: Text): NetworkHistory | undefined {
+  const table = Table.read(text, (cell) => columnOf(cell) !== undefined, 2);
+  return table && new HistoryTable(table).read();
+}
 
 /** The rows of one path, with their times as the file has them. */
 interface PathRows {

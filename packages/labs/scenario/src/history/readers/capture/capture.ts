@@ -52,7 +52,7 @@ export function readCapture(bytes: Bytes): NetworkHistory {
   if (paths.length === 0) {
     const problem =
       unknownLink === undefined
-        ? `no pair of addresses in this capture shows ${ROUND_TRIPS_MIN} round trips of TCP or ping`
+        ? `no pair of addresses in this capture shows ${ROUND_TRIPS_MIN} round trips of TCP or ping, 0.1 s apart`
         : `this capture has the link type ${unknownLink}, which is not read`;
     throw new TableError(`${problem}; ${ADVICE}`);
   }
