@@ -74,6 +74,9 @@ export class ProbeLog {
   /** `stampMs` is the time of the line. */
   note(sequence: number, outcome: number, stampMs: number | undefined): void {
     let place = this.placeOf(sequence, stampMs);
+    // The same line again.
+    const isLatest = place === this.outcomes.length - 1 && (stampMs === undefined || stampMs === this.latestStampMs);
+    if (isLatest && this.outcomes[place!] === outcome && outcome >= 0) return;
     if (place === undefined || (outcome >= 0 && this.outcomes[place]! >= 0)) {
       this.begin(undefined, undefined);
       place = this.placeOf(sequence, stampMs)!;
@@ -171,11 +174,18 @@ export class ProbeLog {
     const intervalMs = this.intervalMs();
     if (!this.isTimed) timesMs[0] = 0;
     this.fillTimes(intervalMs);
-    const roundTripsNs = new Steps();
-    outcomes.forEach((ns, place) => ns >= 0 && roundTripsNs.add(timesMs[place]!, ns));
-    const untilMs = timesMs.at(-1)! + intervalMs;
+    const [fromMs, untilMs] = [timesMs[0]!, timesMs.at(-1)! + intervalMs];
     const lossesPpm = lossesOf({ timesMs, outcomes, untilMs });
-    return { from: '', to: this.target, fromMs: timesMs[0]!, untilMs, intervalMs, roundTripsNs, lossesPpm };
+    // The log's arrays become those of the answers, because a month of probes is too large to copy.
+    let answers = 0;
+    for (let place = 0; place < outcomes.length; place++) {
+      if (outcomes[place]! < 0) continue;
+      timesMs[answers] = timesMs[place]!;
+      outcomes[answers++] = outcomes[place]!;
+    }
+    timesMs.length = outcomes.length = answers;
+    const roundTripsNs = new Steps(timesMs, outcomes);
+    return { from: '', to: this.target, fromMs, untilMs, intervalMs, roundTripsNs, lossesPpm };
   }
 
   /** Within a run, or else from run to run where each has one probe. */

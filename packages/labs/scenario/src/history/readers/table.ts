@@ -53,12 +53,11 @@ export function isOwnHeading(cell: string): boolean {
   return read !== undefined && (unit === '' || typeof read(`1${unit}`) === 'number');
 }
 
-/** Undefined if the text has no such header. */
-export const historyTableIn = (text: Text): Table | undefined =>
-  Table.read(text, (cell) => columnOf(cell) !== undefined, 2);
-
-/** Throws a TableError. */
-export const readHistoryTable = (table: Table): NetworkHistory => new HistoryTable(table).read();
+/** Undefined if the text has no such header. Throws a TableError. */
+export function readHistoryTable(text: Text): NetworkHistory | undefined {
+  const table = Table.read(text, (cell) => columnOf(cell) !== undefined, 2);
+  return table && new HistoryTable(table).read();
+}
 
 /** The rows of one path, with their times as the file has them. */
 interface PathRows {
@@ -181,7 +180,8 @@ class HistoryTable {
     const [from, to] = [this.cell(row, 'from'), this.cell(row, 'to')];
     const key = `${from}\n${to}`;
     let path = this.paths.get(key);
-    if (path === undefined) this.paths.set(key, (path = { from, to, line: row.line, endsNs: [], lines: {}, series: {} }));
+    if (path === undefined)
+      this.paths.set(key, (path = { from, to, line: row.line, endsNs: [], lines: {}, series: {} }));
     const { endsNs, lines } = path;
     if (atNs <= endsNs.at(-1)!) lines.notLater ??= row.line;
     if (atNs >= endsNs.at(-1)!) lines.notEarlier ??= row.line;
@@ -198,7 +198,10 @@ class HistoryTable {
       return ends.reduce((most, last) => Math.max(most, last[0]! + timingOf(last).periodNs), 0);
     }
     const isLate = (ns: number): boolean => ns >= ending.atNs;
-    if (paths.some(({ endsNs }) => endsNs.some(isLate)) || this.states.some((row) => row !== ending && isLate(row.atNs)))
+    if (
+      paths.some(({ endsNs }) => endsNs.some(isLate))
+      || this.states.some((row) => row !== ending && isLate(row.atNs))
+    )
       throw new TableError('the end must be later than all other rows', ending.line);
     return ending.atNs;
   }

@@ -2,7 +2,17 @@
 
 import type { NetworkHistory } from '@netreel/host';
 import { counted } from '@netreel/text';
-import { type Address, ICMP, ICMPV6_TYPE, ICMP_TYPE, PROTOCOL, TCP, formatAddress, read16, read32 } from '@netreel/wire';
+import {
+  type Address,
+  ICMP,
+  ICMPV6_TYPE,
+  ICMP_TYPE,
+  PROTOCOL,
+  TCP,
+  formatAddress,
+  read16,
+  read32,
+} from '@netreel/wire';
 import { TableError } from '../../../links/table.js';
 import type { Bytes } from '../../input.js';
 import { sampledHistory } from '../samples.js';
@@ -42,7 +52,7 @@ export function readCapture(bytes: Bytes): NetworkHistory {
   if (paths.length === 0) {
     const problem =
       unknownLink === undefined
-        ? `no pair of addresses in this capture shows ${ROUND_TRIPS_MIN} round trips of TCP or ping`
+        ? `no pair of addresses in this capture shows ${ROUND_TRIPS_MIN} round trips of TCP or ping, 0.1 s apart`
         : `this capture has the link type ${unknownLink}, which is not read`;
     throw new TableError(`${problem}; ${ADVICE}`);
   }
@@ -54,8 +64,12 @@ export function readCapture(bytes: Bytes): NetworkHistory {
     pairs.length > paths.length
       && `Left out for too few round trips: ${counted(pairs.length - paths.length, 'pair')} of addresses.`,
   ].filter((note) => note !== false);
+  const caveats = paths
+    .filter(({ mayBeLocal }) => mayBeLocal)
+    .slice(0, 1)
+    .map(({ to }) => `may have been captured on ${to}, whose own answers show no round trip; capture where ping runs`);
   // A simulator's capture counts from its own beginning.
-  return sampledHistory({ format: 'capture', isDated: capture.firstMs > 1e11, notes }, paths);
+  return sampledHistory({ format: 'capture', isDated: capture.firstMs > 1e11, notes, caveats }, paths);
 }
 
 class Capture {
