@@ -137,13 +137,9 @@ it('a pull puts only the bound in doubt that needs its time', async () => {
   expect(statesOf(outcome)).toEqual({ needs: 'set instant-pulls: true', spares: 'passed' });
 });
 
-it.each([
-  ['20s', advice('shorten the set-up')],
-  ['5s', 'failed'],
-  ['105s', 'failed'],
-])("after a set-up of %s, a bound on the failures in a trace's outage", async (wait, state) => {
+it.each(['5s', '20s', '105s'])("after a set-up of %s, a workload meets its trace's outage", async (wait) => {
   writeFileSync(join(folder, 'outage.csv'), 'time (s),rtt (ms),loss (%)\n0,20,0\n10,20,100\n15,20,0\n60,20,0\n');
   const underlay = { links: [{ between: ['host1', 'host2'], trace: 'outage.csv' }] };
   const steps = [WEB, { wait }, load({ rate: '4/s', for: '12s', timeout: '1s' })];
-  expect(statesOf(await run({ underlay, steps, measure: { lost: most('failures', 0) } }))).toEqual({ lost: state });
+  expect(statesOf(await run({ underlay, steps, measure: { lost: most('failures', 0) } }))).toEqual({ lost: 'failed' });
 });

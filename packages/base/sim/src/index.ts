@@ -87,7 +87,7 @@ export type { Suspension, Operation, OperationOwner, Running } from './task.js';
 export const { SPREAD_BRIDGE_LABEL, TESTS_LABEL, defineLab, isClusterHost } = lab;
 export import Underlay = lab.Underlay;
 export const { isGuardedSite, isPrivateSite, publicAddressOf, siteAt } = labSites;
-export const { LINK_QUEUE_PACKETS } = labLinks;
+export const { LINK_QUEUE_PACKETS, hasTrace } = labLinks;
 export type { Coordinates, DeliverySlots, LinkEnd, LinkQueue, LinkSpec, QueueLength, StepSeries,
   SwitchesSpec } from './lab-links.js';
 export const { isMeshLink, isSwitch, namesAt } = mesh;

@@ -17,6 +17,9 @@ export interface LinkSpec {
   readonly lossPpm?: number | StepSeries;
 }
 
+export const hasTrace = ({ bitsPerSecond, delayNs, lossPpm }: LinkSpec): boolean =>
+  [bitsPerSecond, delayNs, lossPpm].some((value) => typeof value === 'object');
+
 export interface SwitchesSpec {
   readonly names: readonly string[];
   /** So long after a link is cut or mended, traffic takes the paths that follow from it. */

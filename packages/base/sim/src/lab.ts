@@ -103,6 +103,8 @@ export interface UnderlaySpec {
   readonly switches?: SwitchesSpec;
   /** A pair or a link names the router. Its programs' traffic then passes links as a host's does. */
   readonly isRouterLinked?: true;
+  /** Until the first workload, a link with a trace has no loss, the trace's least delay and its mean rate. */
+  readonly tracesAwaitWorkload?: true;
   /** Where the links are less than what their scenario describes. The router reports these when it boots. */
   readonly caveats?: readonly string[];
   readonly sites?: readonly SiteSpec[];

@@ -16,7 +16,7 @@ export { overlayPeers } from './peers.js';
 export { overlayTasks } from './overlay-tasks.js';
 export { isOfFault, ruleOf } from './fault/tables.js';
 export { describeFault } from './fault/describe.js';
-export { STACK_SERVICE_LABEL, serviceNamesOf } from './fault/named.js';
+export { STACK_SERVICE_LABEL, isNamed, serviceNamesOf } from './fault/named.js';
 export { describeTarget, targetsOf } from './fault/targets.js';
 export { CLUSTER_PORT, type SwarmAddresses, addressesOf } from '@netreel/swarm';
 export { GOSSIP_PORT, channelOf } from './control/channel.js';

@@ -43,6 +43,8 @@ export interface RouterTables {
   readonly kernel: KernelTables;
   readonly faults: FaultRules;
   readonly past: PastTables;
+  /** When the first workload began the traces of the links. */
+  tracesBeganAt?: SimTime;
 }
 
 export function emptyRouterTables(kernel: KernelTables = emptyKernelTables()): RouterTables {
@@ -52,7 +54,8 @@ export function emptyRouterTables(kernel: KernelTables = emptyKernelTables()): R
 /** Applies one event to the router's tables. */
 export function evolveRouter(tables: RouterTables, event: AnyRecord, at: SimTime): void {
   evolvePast(tables.past, event, at);
-  if (!evolveFaults(tables.faults, event)) evolveKernel(tables.kernel, event as KernelEvent);
+  if (event.type === 'TracesBegan') tables.tracesBeganAt = at;
+  else if (!evolveFaults(tables.faults, event)) evolveKernel(tables.kernel, event as KernelEvent);
 }
 
 export class RouterNode implements Behaviour {
@@ -80,7 +83,7 @@ export class RouterNode implements Behaviour {
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
-    this.uplink.links = this.links = new Links(machine, this.kernel, this.faults, this.uplink);
+    this.uplink.links = this.links = new Links(machine, this.kernel, this.faults, this.uplink, this.tables);
     this.fabric = Fabric.of(machine.lab);
     this.kernel.transitMacOf = (address) => this.fabric.hostAt(address)?.mac;
     this.faults.own = this.gateways = new SiteGateways(machine.lab, this.kernel, this.faults, OUTSIDE_ADDRESS);
@@ -176,6 +179,10 @@ export class RouterNode implements Behaviour {
   }
 
   onInput(body: AnyRecord): void {
+    if (body.type === 'TracesOrdered') {
+      if (this.tables.tracesBeganAt === undefined) this.machine.emit({ type: 'TracesBegan' });
+      return;
+    }
     if (this.faults.sideEffects.takes(body, this.tables) || this.lines.takes(body as HostInput)) return;
     if (!this.outside.takes(body) && !this.workloads.takes(body)) this.faults.onInput(body);
   }

@@ -2,7 +2,7 @@
 
 import { NEVER, type SimTime, isClusterHost } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { serviceNamesOf } from '@netreel/host';
+import { isNamed, serviceNamesOf } from '@netreel/host';
 import { type CheckOutcome, type DoubtedRun, doubtLines, traceAt } from '@netreel/lab';
 import { readTarget } from '@netreel/reach';
 import { StepReader, faultShape } from '@netreel/scenario';
@@ -135,7 +135,13 @@ export class Lab implements AsyncDisposable {
   async fault(words: Fault): Promise<HeldFault> {
     this.mustLive();
     const written = { id: `fault-${this.faultCount + 1}`, ...asWritten(faultShape, words, 'fault') };
-    const reader = new StepReader(new TestSource({}), { ...knownIn(this.planned.lab), groups: this.workloads.groups });
+    const mayBeContainer = (name: string): boolean =>
+      this.driver
+        .tables()
+        .hosts()
+        .some(({ tables }) => [...tables.engine.containers.values()].some((row) => isNamed(row, name)));
+    const known = { ...knownIn(this.planned.lab), groups: this.workloads.groups, mayBeContainer };
+    const reader = new StepReader(new TestSource({}), known);
     const [step] = reader.read([], { fault: written }) as [FaultStep];
     const { id } = written;
     if ((this.faults.get(id) ?? 0) > this.driver.operator.now) {

@@ -5,9 +5,12 @@ import {
   ScenarioData,
   UPLOAD_PREFIX,
   fromOptions,
+  historyLookup,
+  includeHistory,
   isAbsent,
   knownOf,
   knownUnderlay,
+  readHistoryFile,
   readTextFile,
   readUpload,
 } from '@netreel/scenario';
@@ -29,7 +32,8 @@ export const asWritten = (
 
 /** The keys of a test. The files that they name count from the working folder. */
 export class TestSource extends ScenarioData {
-  override textOf(path: string): string | undefined {
+  override textOf(path: string, kind?: 'history'): string | undefined {
+    if (kind === 'history') return super.textOf(path) ?? includeHistory(path, undefined)?.text;
     try {
       const isUpload = path.startsWith(UPLOAD_PREFIX);
       return (
@@ -50,6 +54,7 @@ export function knownIn(lab: LabSpec): KnownNodes {
     ...(outsideHost !== undefined && { outsideHost }),
     underlay: knownUnderlay(lab),
     place: 'this lab',
+    historyOf: historyLookup(readHistoryFile),
     outside: lab.outside?.services.map(({ name }) => name) ?? [],
   };
 }

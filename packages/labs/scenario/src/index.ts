@@ -106,7 +106,14 @@ export { readAvailability } from './read-check.js';
 export { scenarioShape } from './shape.js';
 export { scheduleStepOf } from './schedule-step.js';
 export { describeHistory, writeDate, writeLength } from './history/describe.js';
-export { type OtherHistories, historiesOf, historyLookup, isInline, readHistoryFile } from './history/read.js';
+export {
+  type OtherHistories,
+  historiesOf,
+  historyLookup,
+  includeHistory,
+  isInline,
+  readHistoryFile,
+} from './history/read.js';
 export { kindOfEnd } from './faults/ends.js';
 export { windowOf } from './history/window.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';

@@ -241,7 +241,8 @@ export class StepReader {
   }
 
   private mayBeContainer(name: string): boolean {
-    return this.hasUnknownContainers || this.containers.has(name) || this.services.has(name.replace(/\.\d+$/, ''));
+    return this.known.mayBeContainer?.(name) === true || this.hasUnknownContainers || this.containers.has(name)
+      || this.services.has(name.replace(/\.\d+$/, ''));
   }
 
   /** All at once; the next step begins when the last has ended. */

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { MESSAGE_KINDS, type NetworkHistory, type PackedSeries } from '@netreel/host';
-import type { OwnCode, Scenario, Step } from '@netreel/world';
+import { type OwnCode, type Scenario, type Step, isWorkload } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
 import { defaultEngine } from './engine-shape.js';
@@ -29,7 +29,7 @@ import { OUTSIDE_HOST, hasContainers } from './outside/containers.js';
 import { withOutside } from './outside/read.js';
 import { harReaders } from './outside/recorded.js';
 import type { OutsideShape } from './outside/shape.js';
-import type { EngineVersion, LabSpec, SharedFolder } from '@netreel/sim';
+import { type EngineVersion, type LabSpec, type SharedFolder, hasTrace } from '@netreel/sim';
 import { IMAGES_ADDED, INCLUDED, ORIGIN, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
 import { describedInPlace, imageEntries } from './read-images.js';
@@ -240,6 +240,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     ...(shape.swarm && { formsSwarm: true }),
     lab: { ...lab!, ...images && { images }, ...deployed?.lab,
       ...stormLimitOf(checks!.always, [...steps, ...meanwhile ?? []]),
+      ...(lab!.underlay.links?.some(hasTrace) && [...steps, ...meanwhile ?? []].some(isWorkload)
+        && { underlay: { ...lab!.underlay, tracesAwaitWorkload: true } }),
       ...(Object.keys(histories).length > 0 && { histories }),
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },
     thinkTimeNs: shape['think-time'],

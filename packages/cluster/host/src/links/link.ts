@@ -5,23 +5,46 @@ import { type LinkSpec, type Machine, NEVER, type RandomStream, type SimTime } f
 import { markCongestion, type Frame } from '@netreel/wire';
 import { strayNs } from '../fault/distribution.js';
 import { describeLink } from './paths.js';
-import { type Serialiser, isStalled, serialiserOf, valueAt } from './rate.js';
+import { type Serialiser, isStalled, meanOf, serialiserOf, valueAt } from './rate.js';
 
 const PPM = 1_000_000;
 
 export interface LinkOwner {
   /** Set in a copy of the lab that is probed: links keep the values of this moment, and nothing waits in a queue. */
   readonly frozenAt: SimTime | undefined;
+  /** The moment from which traces count; undefined while they wait for the first workload. */
+  readonly traceOrigin: SimTime | undefined;
   /** With jitter, `delayNs` may be negative. */
   passed(frame: Frame, delayNs: number): void;
   lost(frame: Frame, reason: DropReason, link: string): void;
   backlogChanged(frame: Frame, change: 1 | -1): void;
 }
 
+/** The times of the series count from `origin`. */
+interface LinkValues {
+  readonly origin: SimTime | undefined;
+  readonly bitsPerSecond: LinkSpec['bitsPerSecond'];
+  readonly delayNs: LinkSpec['delayNs'];
+  readonly lossPpm: LinkSpec['lossPpm'];
+  readonly serialise: Serialiser | undefined;
+}
+
+function valuesOf({ bitsPerSecond: rate, delayNs, lossPpm }: LinkSpec, origin: SimTime | undefined): LinkValues {
+  const waits = (value: unknown): boolean => origin === undefined && typeof value === 'object';
+  const bitsPerSecond = waits(rate) ? Math.max(1, meanOf(rate)) : rate;
+  return {
+    origin,
+    bitsPerSecond,
+    delayNs: waits(delayNs) ? 0 : delayNs,
+    lossPpm: waits(lossPpm) ? 0 : lossPpm,
+    serialise: bitsPerSecond === undefined ? undefined : serialiserOf(bitsPerSecond),
+  };
+}
+
 export class Link implements QueueOwner {
   readonly place: string;
   private readonly qdisc: Discipline;
-  private readonly serialise: Serialiser | undefined;
+  private values: LinkValues;
   private readonly random: RandomStream;
   private isBusy = false;
 
@@ -33,7 +56,7 @@ export class Link implements QueueOwner {
   ) {
     this.place = describeLink(spec);
     this.qdisc = leafQdisc(this, spec.queue);
-    this.serialise = spec.bitsPerSecond === undefined ? undefined : serialiserOf(spec.bitsPerSecond);
+    this.values = valuesOf(spec, owner.traceOrigin);
     this.random = machine.random(`link/${this.place}`);
   }
 
@@ -42,10 +65,11 @@ export class Link implements QueueOwner {
     const { frozenAt } = this.owner;
     const isFrozen = frozenAt !== undefined;
     const now = frozenAt ?? this.machine.now();
-    const lossPpm = valueAt(this.spec.lossPpm, now);
-    if (lossPpm >= PPM || (isFrozen && isStalled(this.spec.bitsPerSecond, now))) return this.lose(frame, 'link-outage');
+    const { origin = 0, lossPpm: losses, bitsPerSecond } = this.currentValues();
+    const lossPpm = valueAt(losses, now - origin);
+    if (lossPpm >= PPM || (isFrozen && isStalled(bitsPerSecond, now - origin))) return this.lose(frame, 'link-outage');
     if (lossPpm > 0 && this.random.chance(lossPpm, PPM)) return this.lose(frame, 'link-loss');
-    if (isFrozen || this.serialise === undefined) return this.propagate(frame);
+    if (isFrozen || bitsPerSecond === undefined) return this.propagate(frame);
     if (this.isAboveThreshold()) markCongestion(frame);
     this.qdisc.put(frame, now);
     if (!this.isBusy) this.sendNext();
@@ -66,6 +90,11 @@ export class Link implements QueueOwner {
     this.owner.backlogChanged(frame, change);
   }
 
+  private currentValues(): LinkValues {
+    const { traceOrigin } = this.owner;
+    return traceOrigin === this.values.origin ? this.values : (this.values = valuesOf(this.spec, traceOrigin));
+  }
+
   private isAboveThreshold(): boolean {
     const { ecnThreshold } = this.spec;
     const { backlogPackets, backlogBytes } = this.qdisc.counters;
@@ -79,13 +108,15 @@ export class Link implements QueueOwner {
     const frame = this.qdisc.take(now);
     this.isBusy = frame !== undefined;
     if (frame === undefined) return;
-    const leavesAt = this.serialise!(frame.length, now);
+    const { origin = 0, serialise } = this.currentValues();
+    const leavesAt = origin + serialise!(frame.length, now - origin);
     if (leavesAt < NEVER) this.machine.schedule(leavesAt, this, frame);
   }
 
   private propagate(frame: Frame): void {
-    const { delayNs, jitterNs = 0 } = this.spec;
+    const { jitterNs = 0 } = this.spec;
+    const { origin = 0, delayNs } = this.currentValues();
     const deviationNs = jitterNs === 0 ? 0 : strayNs(this.random.word(), 'uniform', jitterNs);
-    this.owner.passed(frame, valueAt(delayNs, this.owner.frozenAt ?? this.machine.now()) + deviationNs);
+    this.owner.passed(frame, valueAt(delayNs, (this.owner.frozenAt ?? this.machine.now()) - origin) + deviationNs);
   }
 }

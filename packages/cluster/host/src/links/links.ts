@@ -54,9 +54,14 @@ export class Links implements LinkOwner {
     private readonly kernel: Kernel,
     private readonly faults: Faults,
     private readonly port: LinksPort,
+    private readonly tables: { readonly tracesBeganAt?: SimTime },
   ) {
     this.routes = new Routes(machine, faults.rules, faults.noteMet);
     faults.onChanged = () => this.routes.update();
+  }
+
+  get traceOrigin(): SimTime | undefined {
+    return this.tables.tracesBeganAt ?? (this.machine.lab.underlay.tracesAwaitWorkload ? undefined : 0);
   }
 
   /** For a copy of the lab that is probed. */

@@ -1,24 +1,22 @@
-// Says when the outages of a link's trace were over before anything was measured. A trace begins with its lab.
+// Says when the outages of a link's trace were over before anything was measured. Without a workload, a trace
+// begins with its lab.
 
-import { describeLink } from '@netreel/host';
-import { type LabSpec, type LinkSpec, type StepSeries, formatTime } from '@netreel/sim';
+import { describeLink, outagesOf, stepsOf } from '@netreel/host';
+import { type LabSpec, type LinkSpec, formatTime } from '@netreel/sim';
 import type { Distortion, TimedFigure } from './distortion.js';
 import { type Span, overlapOf, unionOf } from './meter.js';
 
-const ALL_PPM = 1_000_000;
-
-/** `loads` are the times of the workloads. If one of them met an outage, the figures leave that out on purpose. */
-export function missedOutages(lab: LabSpec, figures: readonly TimedFigure[], loads: readonly Span[]): Distortion[] {
-  const watched = unionOf([...loads, ...figures.flatMap(({ periods }) => periods)]);
+export function missedOutages(lab: LabSpec, figures: readonly TimedFigure[]): Distortion[] {
+  const watched = unionOf(figures.flatMap(({ periods }) => periods));
   const timed = figures.filter(({ periods }) => periods.length > 0);
-  const traced = (lab.underlay.links ?? []).flatMap((link) => outagesOf(link).map((each) => ({ link, ...each })));
+  const traced = (lab.underlay.links ?? []).flatMap((link) => tracedOutages(link).map((each) => ({ link, ...each })));
   if (timed.length === 0 || traced.some((each) => watched.some((span) => meets(each, span)))) return [];
   const missed = traced.find(({ outages }) => outages[0]!.until <= watched[0]!.from);
   if (missed === undefined) return [];
   const reason =
     `an outage in the trace of ${describeLink(missed.link)} ended at ${formatTime(missed.outages[0]!.until)}, `
-    + 'before any workload or measure began, and they met none';
-  const remedy = 'shorten the set-up, or move the outage in the trace';
+    + 'before any measure began, and they met none';
+  const remedy = 'play the history with fault: { replay: FILE } after the set-up';
   return timed.map(({ name }) => ({ kind: 'no-effect', reason, remedy, subject: name }));
 }
 
@@ -28,17 +26,12 @@ interface Outages {
   readonly periodNs: number;
 }
 
-function outagesOf({ lossPpm, bitsPerSecond }: LinkSpec): Outages[] {
-  return [
-    ...(typeof lossPpm === 'object' ? stepsWith(lossPpm, ALL_PPM) : []),
-    ...(typeof bitsPerSecond === 'object' && 'values' in bitsPerSecond ? stepsWith(bitsPerSecond, 0) : []),
-  ];
-}
-
-function stepsWith({ timesNs, values, periodNs }: StepSeries, value: number): Outages[] {
-  const steps = timesNs.map((from, step) => ({ from, until: timesNs[step + 1] ?? periodNs }));
-  const outages = unionOf(steps.filter((_, step) => values[step] === value));
-  return outages.length === 0 ? [] : [{ outages, periodNs }];
+function tracedOutages({ lossPpm, bitsPerSecond }: LinkSpec): Outages[] {
+  const losses = typeof lossPpm === 'object' ? lossPpm : undefined;
+  const rates = typeof bitsPerSecond === 'object' ? stepsOf(bitsPerSecond) : undefined;
+  const spans = outagesOf({ ...(losses && { lossPpm: losses }), ...(rates && { bitsPerSecond: rates }) });
+  const outages = spans.map(({ fromNs, untilNs }) => ({ from: fromNs, until: untilNs }));
+  return outages.length === 0 ? [] : [{ outages, periodNs: (losses ?? rates)!.periodNs }];
 }
 
 function meets({ outages, periodNs }: Outages, span: Span): boolean {

@@ -87,7 +87,7 @@ export class TrustWatch {
     const ofNetwork = [
       ...(wayLog ? arpWaits(wayLog.resolutions, timed) : []),
       ...(wayLog ? skippedLinks(this.lab, wayLog.skips, run.results, timed, this.latencyChecks) : []),
-      ...missedOutages(this.lab, timed, loads),
+      ...(loads.length === 0 ? missedOutages(this.lab, timed) : []),
     ];
     const ofChecks = this.exposuresOfChecks(run);
     const exposed = taken.flatMap((each) => (each.exposure ? { name: subjectOf(each), ...each.exposure } : []));

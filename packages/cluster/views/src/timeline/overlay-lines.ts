@@ -43,6 +43,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   CommandKilled: () => 'a test command is killed',
   FinalReadsDeferred: ({ workload }) => `the final reads of workload ${String(workload)} follow the last step`,
   FinalReadsOrdered: ({ workload }) => `the final reads of workload ${String(workload)} are due`,
+  TracesOrdered: () => 'the first workload begins',
+  TracesBegan: () => 'the traces of the links begin',
   SideEffectsRequested: () => 'a checked workload begins, so side effects are recorded',
   SideEffectSeen: ({ kind, command, rule, nodes, subject }) =>
     ['side effect:', kind, ...nodes as string[], subject, command && `by call ${Number(command)}`,

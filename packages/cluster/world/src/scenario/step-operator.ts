@@ -4,7 +4,7 @@
 
 import { hostFileChange } from '@netreel/host';
 import { hostEvents, hostInputs } from '@netreel/host/records';
-import { type HistoryRecord, type SimTime, Underlay, assert, isRecord, recordOf } from '@netreel/sim';
+import { type HistoryRecord, type SimTime, Underlay, assert, hasTrace, isRecord, recordOf } from '@netreel/sim';
 import { Tester, commandsOf } from '../commands/tester.js';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
@@ -40,6 +40,7 @@ export abstract class StepOperator implements Operator, Progress {
   protected readonly sessionOfCall = new Map<number, Running>();
   protected readonly leaderFaults: LeaderFaults;
   protected readonly tester: Tester;
+  private hasBegunTraces = false;
   private readonly files: TypistFiles;
   private readonly nodeIndexes: ReadonlyMap<string, number>;
 
@@ -155,6 +156,7 @@ export abstract class StepOperator implements Operator, Progress {
     const { step, index, startedAt: at } = head;
     const [node, line] = [this.nodeOf(step.host), this.expand(step.command)];
     const open = (): Session => this.open(node, line);
+    if (step.workload !== undefined) this.beginTraces(at);
     const checked = step.workload?.finalReadsNs === undefined ? undefined : this.beginWorkload(step, node, at);
     const session = this.tester.sessionOf(step, at) ?? (checked ? new ResumedClients(checked.run, open) : open());
     const running: Running = { ...head, node, session, checked };
@@ -167,6 +169,7 @@ export abstract class StepOperator implements Operator, Progress {
   protected beginWorkload(step: CommandStep, node: number | undefined, at: SimTime): RunningWorkload {
     const { name, recordName = name, targets = [] } = step.workload!;
     const checked = { step, run: new WorkloadRun(recordName, node, at) };
+    this.beginTraces(at);
     this.finalReads.add(checked);
     for (const order of this.workloads.start(checked.run, targets)) this.orders.add(order);
     return checked;
@@ -200,6 +203,14 @@ export abstract class StepOperator implements Operator, Progress {
   protected report(result: StepResult): void {
     this.results.push(result);
     this.onResult?.(result);
+  }
+
+  private beginTraces(at: SimTime): void {
+    const { nodes, underlay } = this.scenario.lab;
+    if (this.hasBegunTraces || !underlay.links?.some(hasTrace)) return;
+    this.hasBegunTraces = true;
+    const node = nodes.findIndex(({ kind }) => kind === 'router');
+    this.orders.add({ node, at, body: recordOf(hostInputs, { type: 'TracesOrdered' }) });
   }
 
   private nodeOf(host: string): number {

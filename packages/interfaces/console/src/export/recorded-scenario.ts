@@ -66,6 +66,7 @@ export async function recordedScenario(
       if (record.body.type.startsWith('FinalReads')) warn(record.at, 'that final reads wait for the last step');
       else if (isRecord(hostInputs, record.body, 'LeaderAsked'))
         warn(record.at, 'that a fault hit its member as the leader');
+      else if (record.body.type === 'TracesOrdered') warn(record.at, "that the links' traces began anew");
       else if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
     }
   }

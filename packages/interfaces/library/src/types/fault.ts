@@ -43,6 +43,8 @@ export interface Fault {
   readonly bandwidth?: string;
   /** Drop IP packets larger than this. */
   readonly mtu?: number;
+  /** Play a recorded history's delays, losses, rates and downtimes, until it ends. */
+  readonly replay?: string;
   /** Cut these containers or services off from those in from, or from everybody; direction cuts one way. */
   readonly isolate?: Names;
   /**
@@ -121,10 +123,17 @@ export interface Fault {
   readonly correlation?: Share;
   /** With duplicate: delay of the second packet (default: none). */
   readonly after?: Duration;
-  /** With bandwidth: queue length in messages (default: 1000). */
+  /** With bandwidth, or replay of a rate: queue length in messages (default: 1000). */
   readonly queue?: number;
   /** With mtu: notify senders by ICMP instead of dropping silently. */
   readonly icmp?: boolean;
+  /** With replay: leave out so much of the beginning. */
+  readonly offset?: Duration;
+  /**
+   * With replay: the lab's hosts, sites or containers by the history's names; none leaves one out, and the key
+   * others stands for all further names.
+   */
+  readonly map?: { readonly [name: string]: string };
   /** With strobe: time from one jump to the next (default: 100ms). */
   readonly period?: Duration;
   /**
@@ -194,11 +203,11 @@ export interface Fault {
    */
   readonly 'after-file-calls'?: number;
   /**
-   * Sending nodes, or the affected hosts: host or site names, hosts for all, router or overlay; with isolate,
-   * containers or services.
+   * Senders, or the affected hosts: host or site names, hosts for all, router or overlay; with isolate or a
+   * fault of traffic, also containers or services.
    */
   readonly from?: Names;
-  /** Receiving nodes. */
+  /** Receivers, of the same kind as from. */
   readonly to?: Names;
   /** Only traffic on these interfaces of the hosts in from and to, such as eth1. */
   readonly interface?: Names;

@@ -186,7 +186,8 @@ export interface UnderlayOptions {
     /** The delay varies evenly by up to this much either way; packets keep their order. */
     readonly jitter?: Duration;
     /**
-     * A CSV file with rate, delay or loss over time, the output of ping -D or iperf3 -J, or a trace of Mahimahi.
+     * A recorded history of one path, as the fault replay takes it. It begins with the first workload, and
+     * repeats.
      */
     readonly trace?: string;
   }[];

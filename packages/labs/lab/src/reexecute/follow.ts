@@ -9,13 +9,7 @@ import { type Operator, isAnswer } from '@netreel/world';
 export function follows(operator: Operator, window: RecordedWindow): boolean {
   const { from, until } = window[0]!.commit;
   wakeBefore(operator, from);
-  // Releases differ in the reads between steps and in asking for side effects. No step's output depends on either.
-  const orders = operator
-    .take(until)
-    .filter(
-      ({ body }) =>
-        !isRecord(hostInputs, body, 'FinalReadsDeferred') && !isRecord(hostInputs, body, 'SideEffectsRequested'),
-    );
+  const orders = operator.take(until).filter(({ body }) => !differsByRelease(body));
   const ordered = new Set(orders.map(({ node, at, body }) => keyOf(node, at, body)));
   for (const { commit, node } of window) {
     for (const record of commit.records) {
@@ -26,6 +20,13 @@ export function follows(operator: Operator, window: RecordedWindow): boolean {
   operator.windowEnded(until);
   return ordered.size === 0;
 }
+
+/** Releases differ in the reads between steps, and in other orders to which no answer comes. */
+const differsByRelease = (body: AnyRecord): boolean =>
+  isRecord(hostInputs, body, 'FinalReadsDeferred')
+  || isRecord(hostInputs, body, 'SideEffectsRequested')
+  || isRecord(hostInputs, body, 'TracesOrdered')
+  || (isRecord(hostInputs, body, 'FaultLifted') && body.id === '');
 
 export function wakeBefore(operator: Operator, until: SimTime): void {
   for (let at = operator.wakeAt(); at < Math.min(until, operator.nextAt()); at = operator.wakeAt()) operator.wake(at);

@@ -1,0 +1,108 @@
+// A recorded history against a service: through the command, over processes, in a live lab and from the library.
+
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startLab } from '@netreel/library';
+import { describeWithServers } from '../../support/cluster.js';
+import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
+
+const folder = temporaryFolder();
+const home = join(folder, 'home');
+const call = (...words: string[]) => netreel(words, { home, cwd: folder });
+
+const INCIDENT = `time,rtt (ms),loss (%),container,state
+2026-03-03 14:00:00,20,0
+2026-03-03 14:00:10,20,100
+2026-03-03 14:00:14,20,0
+2026-03-03 14:00:20,,,web,stopped
+2026-03-03 14:00:23,,,web,up
+2026-03-03 14:01:00,,,,end
+`;
+const incident = join(folder, 'incident.csv');
+
+function scenario(lasts: string, replay = 'incident.csv'): string {
+  const steps = [
+    { server: 'docker run -d --name web -p 80:80 nginx' },
+    { wait: '20s' },
+    { fault: { replay, from: 'client', to: 'server' } },
+    { workload: { name: 'users', from: 'client', to: 'http://server/', rate: '4/s', for: lasts, timeout: '1s' } },
+  ];
+  const measure = { gap: { 'workload': 'users', 'take': 'longest-gap', 'at-most': '2s' } };
+  writeFileSync(join(folder, 'case.yaml'), JSON.stringify({ hosts: ['client', 'server'], steps, measure }));
+  return 'case.yaml';
+}
+
+beforeEach(() => {
+  writeFileSync(incident, INCIDENT);
+  jest.replaceProperty(process, 'env', { ...process.env, NETREEL_HOME: home });
+});
+
+it('check says what it has read, of a scenario and of a history alone', async () => {
+  const read = /incident\.csv: table, 1m from 2026-03-03 14:00:00 UTC, 1 path, 1 downtime\n +round trip 20 ms/;
+  expect((await call('check', scenario('30s'))).stdout).toMatch(read);
+  expect((await call('check', 'incident.csv')).stdout).toMatch(read);
+});
+
+it('the outage meets the work after a long set-up, and the run needs the file no more', async () => {
+  const outcome = lastObject(await call('run', scenario('30s'), '--json'));
+  expect(outcome).toMatchObject({ verdict: 'failed', measures: [{ value: expect.closeTo(4.3, 0) }] });
+  rmSync(incident);
+  expect((await call('verify', 'last')).status).toBe(0);
+  expect(lastObject(await call('rerun', 'last', '--json'))).toMatchObject({ equal: true });
+  await call('export', 'last', '--scenario', 'again.yaml');
+  expect(lastObject(await call('run', 'again.yaml', '--json'))).toMatchObject({ measures: outcome['measures'] });
+});
+
+it('work that ends before the first outage has no pass', async () => {
+  const { status, stdout } = await call('run', scenario('8s'));
+  expect(stdout).toContain('undecided, since no traffic met an outage of the replayed history, whose first is at 10s');
+  expect(status).toBe(1);
+});
+
+describeWithServers('over processes', () => {
+  it.each([30, 29_000, 40_000])('a history of %d rows has the hash of one process', async (count) => {
+    const rows = Array.from(
+      { length: count },
+      (_, second) => `${second}.${second % 997},${10 + ((second * 7919) % 9973) / 100}`,
+    );
+    writeFileSync(join(folder, 'long.csv'), `time (s),rtt (ms)\n${rows.join('\n')}\n`);
+    const hashIn = async (mode: string) =>
+      lastObject(await call('run', scenario('2s', 'long.csv'), '--json', '--mode', mode))['history'];
+    expect(await hashIn('processes')).toBe(await hashIn('embedded'));
+  });
+});
+
+it('a live lab plays it between two containers, and exports it with its rows', async () => {
+  writeFileSync(join(folder, 'slow.csv'), 'time,rtt\n0,80ms\n1h,80ms\n');
+  await call('up', '--hosts', '1', '--mode', 'embedded', '--pace', 'max', '--detach');
+  try {
+    const docker = (line: string) => call('docker', 'host1', ...line.split(' '));
+    await docker('network create shop');
+    for (const name of ['api', 'db']) await docker(`run -dit --name ${name} --network shop busybox`);
+    const added = await call('fault', 'add', '--replay', 'slow.csv', '--from', 'api', '--to', 'db');
+    expect(added.stdout).toContain('api to db: replays slow.csv');
+    expect((await docker('exec db ping -c 1 api')).stdout).toMatch(/time=80\./);
+  } finally {
+    await call('down');
+  }
+  rmSync(join(folder, 'slow.csv'));
+  await call('export', 'last', '--scenario', 'live.yaml');
+  expect((await call('run', 'live.yaml')).stdout).toMatch(/time=80\./);
+});
+
+it('a test plays it, and its links begin their traces with its first workload', async () => {
+  const trace = join(folder, 'trace.csv');
+  writeFileSync(trace, 'time,loss\n0,0\n5s,100%\n8s,0\n90s,0\n');
+  const underlay = { links: [{ between: ['other', 'server'] as const, trace }] };
+  await using lab = await startLab({ hosts: ['client', 'other', 'server'], underlay });
+  await lab.host('server').run('docker run -d --name web -p 80:80 nginx');
+  await lab.wait('20s');
+  await lab.fault({ replay: incident, from: 'client', to: 'server', offset: 5_000 });
+  const gapOf = async (from: string) =>
+    (await lab.workload({ name: from, from, to: 'http://server/', rate: '10/s', for: '12s', timeout: '500ms' }))
+      .longestGapSeconds;
+  expect(await Promise.all([gapOf('client'), gapOf('other')])).toEqual([
+    expect.closeTo(4.2, 0),
+    expect.closeTo(3.2, 0),
+  ]);
+});
