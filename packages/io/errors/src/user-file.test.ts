@@ -40,6 +40,11 @@ it.each([
   }
 });
 
+it('a plain file is no folder to list', () => {
+  const error = Object.assign(new Error('ENOTDIR'), { code: 'ENOTDIR', syscall: 'scandir', path: at('file') });
+  expect(pathError(error, 'read')?.message).toBe(`${at('file')} cannot be read: it is not a folder`);
+});
+
 it('a full disk is named when it shows', () => {
   mustBeWritable('/dev/full');
   expect(() => writeUserFile('/dev/full', 'text')).toThrow('/dev/full cannot be written: the disk is full');

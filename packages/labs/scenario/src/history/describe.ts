@@ -84,5 +84,6 @@ function spansText(spans: readonly TimeSpan[], noun: string, beganAtMs: number |
   const longest = spans.reduce((one, other) => (lengthOf(other) > lengthOf(one) ? other : one));
   const date = beganAtMs === undefined ? '' : ` (${writeDate(beganAtMs + longest.fromNs / MILLISECOND)})`;
   const which = spans.length === 1 ? '' : ', the longest';
-  return `${counted(spans.length, noun)}${which} of ${writeLength(lengthOf(longest))} at ${writeLength(longest.fromNs)}${date}`;
+  const [length, moment] = [writeLength(lengthOf(longest)), writeLength(longest.fromNs)];
+  return `${counted(spans.length, noun)}${which} of ${length} at ${moment}${date}`;
 }

@@ -48,8 +48,8 @@ function readText(text: Text): NetworkHistory {
     return wholeOf(text);
   };
   if (isCarried(head)) return readCarried(wholeOf(text));
-  if (isPrometheus(head)) return readPrometheus(whole('the JSON of Prometheus'));
   if (isDockerEvents(head)) return readDockerEvents(text);
+  if (isPrometheus(head)) return readPrometheus(whole('the JSON of Prometheus'));
   if (isPingOutput(head)) return readPing(text);
   const refusal = refusalOf(head);
   if (refusal !== undefined) throw new TableError(refusal);

@@ -6,7 +6,8 @@ type Event = readonly [second: number, action: string, id: string, attributes: R
 
 const plain = ([second, action, id, attributes, type = 'container']: Event): string => {
   const list = Object.entries(attributes).map(([name, value]) => `${name}=${value}`);
-  return `${new Date(BEGIN_MS + second * 1000).toISOString().replace('Z', '000000+00:00')} ${type} ${action} ${id} (${list.join(', ')})`;
+  const date = new Date(BEGIN_MS + second * 1000).toISOString().replace('Z', '000000+00:00');
+  return `${date} ${type} ${action} ${id} (${list.join(', ')})`;
 };
 const json = ([second, Action, ID, Attributes, Type = 'container']: Event): string =>
   JSON.stringify({

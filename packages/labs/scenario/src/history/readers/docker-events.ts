@@ -75,7 +75,7 @@ export function readDockerEvents(text: Text): NetworkHistory {
     ...all.flatMap(({ names, runs }) => runs.end().map((gap) => downtimeOf(nameOf(names), gap))),
   ].sort((one, other) => one.fromNs - other.fromNs);
   const ended = all.filter(({ runs }) => runs.hasEndedOnPurpose).length;
-  const leftOut = `${counted(ended, 'container')} that finished a job, or did not return after a removal or as a swarm's task`;
+  const leftOut = `${counted(ended, 'container')} that finished a job, or did not return as a task or after removal`;
   if (downtimes.length === 0)
     throw new TableError(
       `no container or node goes down in these events${ended > 0 ? `, except ${leftOut}` : ''}; ${ADVICE}`,

@@ -16,6 +16,7 @@ const time = (at: Date): string => at.toISOString().slice(11, 23);
 const fping = (probe: number, ms: number): string =>
   `db : [${probe}], ${ms ? `64 bytes, ${ms}.0 ms` : 'timed out'} (1 avg)`;
 const HEADER = 'PING db (192.0.2.1) 56(84) bytes of data.\n';
+const HEADER_6 = 'PING6(56=40+8+8 bytes) ::2 --> db\n';
 const BSD_HEADER = 'PING db (192.0.2.1): 56 data bytes\n';
 
 const inSeconds = (text: string): number[][] =>
@@ -37,11 +38,7 @@ it.each([
     BSD_HEADER + lines((n, ms, at) => `${time(at)} ${reply(n - 1, ms) || `Request timeout for icmp_seq ${n}`}`),
     false,
   ],
-  [
-    'ping6',
-    `PING6(56=40+8+8 bytes) ::2 --> db\n${lines((n, ms) => (ms ? `16 bytes from ::1, icmp_seq=${n} hlim=9 time=${ms} ms` : ''))}`,
-    false,
-  ],
+  ['ping6', HEADER_6 + lines((n, ms) => (ms ? `16 bytes from ::1, icmp_seq=${n} hlim=9 time=${ms} ms` : '')), false],
   [
     'German',
     HEADER

@@ -17,8 +17,7 @@ const answerShape = z
   .object({ error: z.string(), data: z.object({ resultType: z.string(), result: z.unknown() }) })
   .partial();
 
-export const isPrometheus = (head: string): boolean =>
-  /^\s*[[{]/.test(head) && /"(?:resultType|errorType)"\s*:|"metric"\s*:\s*\{/.test(head);
+export const isPrometheus = (head: string): boolean => /"(?:resultType|errorType)"\s*:|"metric"\s*:\s*\{/.test(head);
 
 /** Throws a TableError. */
 export function readPrometheus(text: string): NetworkHistory {

@@ -21,7 +21,8 @@ const [CLIENT, SERVER, SYN, ACK, BEGIN_S] = [1, 2, 2, 16, 1_800_000_000];
 const hex = (bytes: number, ...values: number[]): string =>
   values.map((value) => value.toString(16).padStart(2 * bytes, '0')).join('');
 const ipv4 = (from: number, protocol: number, payload: string, network = '0a0000'): string =>
-  `4500${hex(2, 20 + payload.length / 2)}0000400040${hex(1, protocol)}0000${network}0${from}${network}0${3 - from}${payload}`;
+  `4500${hex(2, 20 + payload.length / 2)}0000400040${hex(1, protocol)}0000`
+  + `${network}0${from}${network}0${3 - from}${payload}`;
 const ipv6 = (from: number, protocol: number, payload: string): string =>
   `60000000${hex(2, payload.length / 2)}${hex(1, protocol)}40fd${hex(15, from)}fd${hex(15, 3 - from)}${payload}`;
 const ETHERNET = `${'00'.repeat(12)}0800`;
