@@ -38,6 +38,7 @@ const STARTED = {
   'packet-thread': 'packages/interfaces/console/src/packet-thread.ts',
   'trace-thread': 'packages/interfaces/console/src/trace-thread.ts',
   'image-fetcher': 'packages/guests/images/src/image-fetcher.ts',
+  'history-reader': 'packages/labs/recorder/src/history/history-reader.ts',
   'in-docker-agent': 'packages/interfaces/cli/src/in-docker/inside/agent.ts',
   'in-docker-main': 'packages/interfaces/cli/src/in-docker/inside/main.ts',
   'job-main': 'packages/chaos/queue/src/process/job-main.ts',

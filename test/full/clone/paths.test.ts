@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type PathSample, RECORDER, readPathSamples, readPresenceChanges } from '@netreel/recorder';
+import { type PathSample, RECORDER, readPathSamples, recordingHistory } from '@netreel/recorder';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { isInstalled } from '../../support/terminal.js';
 import { type TestEngine, canStartEngine, testEngine } from '../in-docker/engine.js';
@@ -126,9 +126,6 @@ const BLUR_MS = 2_000;
   });
 
   it('has the restart of a container, and takes no host for down', () => {
-    expect(readPresenceChanges(folder)).toMatchObject([
-      { host: 'far', container: 'web', isUp: false },
-      { host: 'far', container: 'web', isUp: true },
-    ]);
+    expect(recordingHistory(folder).downtimes).toMatchObject([{ host: 'far', container: 'web' }]);
   });
 });

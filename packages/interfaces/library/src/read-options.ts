@@ -2,6 +2,7 @@
 
 import {
   type KnownNodes,
+  type OtherHistories,
   ScenarioData,
   UPLOAD_PREFIX,
   fromOptions,
@@ -14,9 +15,13 @@ import {
   readTextFile,
   readUpload,
 } from '@netreel/scenario';
+import { recordedHistories } from '@netreel/share';
 import { type LabSpec, isClusterHost } from '@netreel/sim';
 import { nanosecondsOf } from './duration.js';
 import { LACKING } from './lacking-keys.js';
+import { nearestPlaces } from './recording.js';
+
+const otherHistories: OtherHistories = (path, written) => recordedHistories(nearestPlaces())(path, written);
 
 /** Options as a scenario writes them under `key`. Throws for an unknown one. The caller reads `own` itself. */
 export const asWritten = (
@@ -33,7 +38,7 @@ export const asWritten = (
 /** The keys of a test. The files that they name count from the working folder. */
 export class TestSource extends ScenarioData {
   override textOf(path: string, kind?: 'history'): string | undefined {
-    if (kind === 'history') return super.textOf(path) ?? includeHistory(path, undefined)?.text;
+    if (kind === 'history') return super.textOf(path) ?? includeHistory(path, { readHistory: otherHistories })?.text;
     try {
       const isUpload = path.startsWith(UPLOAD_PREFIX);
       return (
@@ -54,7 +59,7 @@ export function knownIn(lab: LabSpec): KnownNodes {
     ...(outsideHost !== undefined && { outsideHost }),
     underlay: knownUnderlay(lab),
     place: 'this lab',
-    historyOf: historyLookup(readHistoryFile),
+    historyOf: historyLookup((file) => readHistoryFile(file, otherHistories)),
     outside: lab.outside?.services.map(({ name }) => name) ?? [],
   };
 }

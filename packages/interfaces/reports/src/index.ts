@@ -11,6 +11,7 @@ export { type OutputName, mustReplaceOnlyTheirKind } from './output-kinds.js';
 export { htmlPage } from './page.js';
 export { writeCsv, writeReport } from './report-files.js';
 export { reportPage } from './report-page.js';
+export { comparisonLines } from './rerun-text.js';
 export { batchJson, rerunJson, resultJson, sweepJson } from './run-json.js';
 export { type RunReportFiles, runReports } from './run-reports.js';
 export { searchConclusion, searchJson, searchReports } from './search-reports.js';

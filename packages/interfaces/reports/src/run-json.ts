@@ -31,7 +31,13 @@ export const rerunJson = ({
   outcome,
   rerunOf,
   isEqual,
-}: RerunResult): Outcome & { rerunOf: string; equal: boolean } => ({ ...outcome, rerunOf, equal: isEqual });
+  comparison,
+}: RerunResult): Outcome & Pick<RerunResult, 'rerunOf' | 'comparison'> & { equal: boolean } => ({
+  ...outcome,
+  rerunOf,
+  equal: isEqual,
+  ...(comparison && { comparison }),
+});
 
 export const batchJson = (result: BatchResult): TallyJson & Partial<Pick<BatchResult, 'limits'>> => ({
   ...tallyJson(result),

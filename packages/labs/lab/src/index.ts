@@ -55,6 +55,8 @@ export { manifestOf, mustBeNode } from './past/manifest.js';
 export { bareCopy, redactionOf } from './past/masked-run.js';
 export { openRun, pastHost } from './past/open.js';
 export type { OpenedRun } from './past/open.js';
+export { isWorkloadInput } from './past/index/workloads.js';
+export { listedVariables } from './record/manifest.js';
 export { recordsInOrder } from './past/records.js';
 export { copierOf } from './past/rewinder.js';
 export { type Trace, copiedTables, storedEvidence, tablesAfterStart, traceAt } from './past/trace.js';

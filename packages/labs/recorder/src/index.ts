@@ -1,6 +1,6 @@
+export { recordingHistory } from './history/recording.js';
 export { RECORDER } from './record/paths/path-log.js';
 export { type PathSample, readPathSamples } from './record/paths/read-paths.js';
-export { type PresenceChange, readPresenceChanges } from './record/presence.js';
 export { ClusterRecorder } from './record/recorder.js';
 export { replayRecording } from './record/replay.js';
 export { recordedUntilMs } from './record/stretch.js';

@@ -113,7 +113,10 @@ export {
   includeHistory,
   isInline,
   readHistoryFile,
+  readHistoryText,
 } from './history/read.js';
+export { carriedText } from './history/carried.js';
+export { rechosen } from './rechosen.js';
 export { kindOfEnd } from './faults/ends.js';
 export { windowOf } from './history/window.js';
 export { packetsOf } from './history/readers/capture/file.js';

@@ -44,7 +44,7 @@ export type Variables = Readonly<Record<string, string>>;
 export const INCLUDED = 'included';
 
 /** Key under which such a text carries the engine version that replaces its own. */
-const ENGINE_OVERRIDE = 'engine-override';
+export const ENGINE_OVERRIDE = 'engine-override';
 
 /** Key under which it carries more entries of the key `images`. */
 export const IMAGES_ADDED = 'images-added';
@@ -52,10 +52,15 @@ export const IMAGES_ADDED = 'images-added';
 /** Key under which it carries the absolute path of its file, if it names folders from there. */
 export const ORIGIN = 'read-from';
 
+/** Key under which the text of a rerun carries `lateByNs`. */
+export const LATE_BY = 'late-by';
+
 /** Where a scenario is read from. */
 export interface ScenarioSource {
   /** The plain value: mappings, lists, texts, numbers. */
   readonly value: unknown;
+  /** For each step with `at`: how late it was in the run that is played again. The steps then keep their intervals. */
+  readonly lateByNs?: readonly number[] | undefined;
   /** Line of what stands under a path of keys and places, from 1; 0 where there are no lines. */
   lineOf(path: readonly PropertyKey[]): number;
   /** Whether YAML ended the text at a path where a comment begins. */
@@ -83,6 +88,7 @@ export class ScenarioText implements ScenarioSource {
   readonly engineCarried: Readonly<Record<string, string>> | undefined;
   /** The file from which the paths in a run's text count. Absent in runs up to 0.10.0. */
   readonly origin: string | undefined;
+  readonly lateByNs: readonly number[] | undefined;
   private readonly root: Written;
   private readonly find: Include;
   private readonly expansion: Expansion;
@@ -130,7 +136,9 @@ export class ScenarioText implements ScenarioSource {
     this.retired = current.retired;
     const expanded = withCheckout(migrated(current.value, source.text), options.scripts);
     const chosen = options.upgradeFrom ? withUpgradeFrom(expanded, options.upgradeFrom) : expanded;
-    const { [ENGINE_OVERRIDE]: override = engine, [ORIGIN]: origin, ...value } = withImages(chosen, options.images);
+    const { [ENGINE_OVERRIDE]: override = engine, [ORIGIN]: origin, [LATE_BY]: lateBy, ...value } =
+      withImages(chosen, options.images);
+    this.lateByNs = Array.isArray(lateBy) ? lateBy.map((ns) => Math.max(0, Math.round(Number(ns)) || 0)) : undefined;
     this.origin = typeof origin === 'string' ? origin : undefined;
     const fallback = namesEngine(value) ? undefined : { engine: defaultEngine };
     this.engineCarried = engine !== undefined ? { [ENGINE_OVERRIDE]: engine }

@@ -83,7 +83,7 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   const sharedFolders = () => (folders ??= share === undefined ? [] : readShared(source, share, file, text));
   let hars: ReturnType<typeof harReaders> = new Map();
   const include: Include = (name, from, kind) => {
-    if (kind === 'history') return includeHistory(pathBeside(name, from), share);
+    if (kind === 'history') return includeHistory(pathBeside(name, from), share, name);
     if (name === SNAPSHOT_FILE) return { name, text: snapshot ??= snapshotText(source, file, environment) };
     if (name === CHANGED_FILES) {
       const changed = share?.compare?.(sharedFolders(), snapshotOf(source).old!.unversioned);
@@ -224,8 +224,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const reader = new StepReader(source, known, deployed?.deployment, shape.measure);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
-  const steps = withWorkloadsFrom(lab!.startTimesFrom,
-    [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')]);
+  const steps = withLateness(source.lateByNs, withWorkloadsFrom(lab!.startTimesFrom,
+    [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')]));
   const meanwhile = shape.meanwhile === undefined ? undefined
     : read('meanwhile', shape.meanwhile, 'readMeanwhile').sort((a, b) => a.at! - b.at!);
   const checks = mistakes.attempt(() => checksOf(source, shape, steps, reader.workloads));
@@ -245,11 +245,16 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
       ...(Object.keys(histories).length > 0 && { histories }),
       ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },
     thinkTimeNs: shape['think-time'],
-    ...(isExport(source.value as Record<string, unknown>) && { keepsIntervals: true }),
+    ...((source.lateByNs ?? isExport(source.value as Record<string, unknown>)) && { keepsIntervals: true }),
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,
   }));
   return shape.measure ? { ...scenario, measures: readMeasures(source, shape.measure, scenario) } : scenario;
+}
+
+function withLateness(lateByNs: readonly number[] = [], steps: Step[]): Step[] {
+  let place = 0;
+  return steps.map((step) => (step.at === undefined ? step : { ...step, at: step.at + (lateByNs[place++] ?? 0) }));
 }
 
 /** A drill's faults follow the first workload, so none meets a service that still starts at once. */

@@ -11,3 +11,4 @@ export { Redaction } from './redaction.js';
 export { ReportRedaction } from './report-redaction.js';
 export { encodingsOf } from './spellings.js';
 export { unusedEntries, unusedImages } from './unused-entries.js';
+export { recordedHistories } from './recorded-histories.js';

@@ -17,6 +17,7 @@ import { FileView } from './file-view.js';
 import { unusedData } from './data-paths.js';
 import { describeSecretFiles } from './secrets.js';
 import { FolderListing } from './folder-listing.js';
+import { recordedHistories } from './recorded-histories.js';
 import { IGNORE_FILE, SizeLimits } from './size-limits.js';
 
 const ATTEMPTS = 5;
@@ -52,6 +53,7 @@ export function sharing(sharer: Sharer): ShareFolders {
       placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])),
     );
   share.compare = compareVersions;
+  share.readHistory = recordedHistories(sharer.paths);
   const notice = onceEach(sharer);
   share.notice = notice;
   share.chooseDate = (question) => chooseLabDate(question, sharer.paths.home, notice);
@@ -70,6 +72,7 @@ function onceEach(sharer: Pick<Sharer, 'notice'>): (text: string) => void {
 export function liveSharing(sharer: Sharer): ShareFolders {
   const share: ShareFolders = (wanted, file) =>
     shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
+  share.readHistory = recordedHistories(sharer.paths);
   share.compare = compareVersions;
   share.notice = onceEach(sharer);
   // Without `began`, a live lab has the date of its start.
@@ -131,12 +134,13 @@ function placeOf(source: string, absolute: string): string {
 }
 
 /** Checks that the folders exist, and reads nothing. */
-export function presentFolders(sharer: Pick<Sharer, 'notice'>): ShareFolders {
+export function presentFolders(sharer: Sharer): ShareFolders {
   const share: ShareFolders = (wanted, file) => {
     for (const { source } of placed(wanted, file, () => [])) stateOf(source);
     return [];
   };
   share.notice = onceEach(sharer);
+  share.readHistory = recordedHistories(sharer.paths);
   return share;
 }
 

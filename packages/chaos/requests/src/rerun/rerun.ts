@@ -3,18 +3,25 @@
 import {
   type JournalChoice,
   type Outcome,
+  type ReplayPlan,
   describeBuild,
   historyIn,
   isOfThisBuild,
+  isOutcome,
   manifestOf,
   readAdaptedInputs,
   withRun,
 } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
+import { readStoredScenario } from '@netreel/scenario';
+import { ReportRedaction } from '@netreel/share';
 import type { RequestContext } from '../context.js';
+import type { LabChoices } from '../run/request.js';
 import { type BranchObserver, recordBranch } from './branch.js';
+import { type Comparison, comparisonOf } from './comparison.js';
+import { isOfScenario, rechosenPlan } from './rechosen-plan.js';
 
-export interface RerunRequest extends JournalChoice {
+export interface RerunRequest extends JournalChoice, LabChoices {
   /** A name, its beginning, or `last`. */
   readonly run: string;
 }
@@ -27,6 +34,8 @@ export interface RerunResult {
   readonly isEqual: boolean;
   /** False for a live lab or a test, whose inputs are only played. */
   readonly isChecked: boolean;
+  /** Absent if nothing is checked, or the original has not ended. */
+  readonly comparison?: Comparison;
 }
 
 export async function runAgain(
@@ -75,11 +84,17 @@ async function playAgain(
   observer: BranchObserver,
 ): Promise<RerunResult> {
   const plan = await readAdaptedInputs(journal, request.run);
-  const outcome = await recordBranch(context, plan, request, observer);
+  const outcome = await recordBranch(context, rechosenPlan(context, plan, request), request, observer);
+  const isChecked = isOfScenario(plan);
+  const original: unknown = isChecked && (await journal.summary(request.run));
   return {
     outcome,
     rerunOf: request.run,
     isEqual: outcome.history === (await historyIn(journal, plan.manifest)),
-    isChecked: plan.manifest.scenario !== '' && plan.lab.isLive !== true,
+    isChecked,
+    ...(isOutcome(original) && { comparison: comparisonOf(masked(original, plan), outcome) }),
   };
 }
+
+const masked = (outcome: Outcome, { manifest, lab }: ReplayPlan): Outcome =>
+  new ReportRedaction({ ...readStoredScenario(manifest.run, manifest.scenario, lab), lab }).mask(outcome);

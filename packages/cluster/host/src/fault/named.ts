@@ -4,10 +4,13 @@ import type { ContainerRow, EngineTables } from '@netreel/engine';
 
 /** Docker's short id. A shorter prefix could be part of a name. */
 const ID_PREFIX_MIN = 12;
-const TASK_NAME_LABEL = 'com.docker.swarm.task.name';
+export const TASK_NAME_LABEL = 'com.docker.swarm.task.name';
 
 /** Whether `reference` is a container's name or id, its service in a swarm or Compose project, or `SERVICE.SLOT`. */
-export function isNamed({ id, name, spec: { labels } }: ContainerRow, reference: string): boolean {
+export function isNamed(
+  { id, name, spec: { labels } }: Pick<ContainerRow, 'id' | 'name' | 'spec'>,
+  reference: string,
+): boolean {
   return (
     reference === name
     || (reference.length >= ID_PREFIX_MIN && id.startsWith(reference))

@@ -128,9 +128,11 @@ function addFork(program: Command, context: CommandContext): void {
 }
 
 function addRerun(program: Command, context: CommandContext): void {
-  addCommand(program, 'rerun', 'replay', { runs: 'writes', finishes: true, pinsImages: true, inDocker: true })
+  addCommand(program, 'rerun', 'replay',
+    { runs: 'writes', finishes: true, pinsImages: true, images: 'choice', inDocker: true })
     .argument('<run>')
-    .description('play the scenario or the inputs of a recorded run on this build, as a new run')
+    .description('play the scenario or the inputs of a recorded run on this build, as a new run, and compare both')
+    .addOption(engine()).addOption(variable())
     .addOption(redis())
     .addOption(trust())
     .option('--json', 'print the result as one JSON object on the last line')

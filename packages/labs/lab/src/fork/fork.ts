@@ -67,8 +67,8 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
     abandon: (now) => operators.forEach((each) => each.abandon(now)) };
 }
 
-const inputsOperator = ({ inputs, answers, lastFrom }: ReplayPlan): Operator =>
-  answers === undefined ? new RecordedOperator(inputs, lastFrom) : new AdaptingOperator(inputs, answers, lastFrom);
+const inputsOperator = ({ inputs, answers, lastFrom, patienceNs }: ReplayPlan): Operator =>
+  answers ? new AdaptingOperator(inputs, answers, lastFrom, patienceNs) : new RecordedOperator(inputs, lastFrom);
 
 /** Runs of scenarios know the rest of their steps; a lab that people typed at has what they typed, and no more. */
 function scenarioOf({ run, scenario, mode, lab }: RunManifest): Scenario | undefined {

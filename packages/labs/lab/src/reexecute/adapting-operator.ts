@@ -61,6 +61,7 @@ export class AdaptingOperator implements Operator {
     inputs: readonly Order[],
     answers: readonly RecordedAnswer[],
     private readonly endsAt: SimTime,
+    private readonly patienceNs = PATIENCE_NS,
   ) {
     this.inputs = [...inputs].sort((a, b) => a.at - b.at || a.node - b.node);
     this.answers = [...answers].sort((a, b) => a.knownAt - b.knownAt);
@@ -74,7 +75,7 @@ export class AdaptingOperator implements Operator {
 
   wakeAt(): SimTime {
     const awaited = this.awaited();
-    if (awaited !== undefined) return awaited.knownAt + this.delayNs + PATIENCE_NS;
+    if (awaited !== undefined) return awaited.knownAt + this.delayNs + this.patienceNs;
     return this.given < this.inputs.length ? NEVER : this.endsAt + this.delayNs;
   }
 

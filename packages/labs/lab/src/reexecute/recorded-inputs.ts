@@ -32,6 +32,8 @@ export interface ReplayPlan {
   readonly isOwn: boolean;
   /** Set if the inputs are to wait for the answers that had preceded them. */
   readonly answers?: readonly RecordedAnswer[];
+  /** How much later than recorded an answer may come, if not as usual. */
+  readonly patienceNs?: number;
 }
 
 /** A plan that commits are still added to. */
@@ -59,7 +61,8 @@ export async function readInputs(journal: Journal, run: string,
 }
 
 /** The same for a build that may answer later than the one that recorded the run. */
-export async function readAdaptedInputs(journal: Journal, run: string): Promise<Required<ReplayPlan>> {
+export async function readAdaptedInputs(journal: Journal, run: string):
+Promise<ReplayPlan & { readonly answers: readonly RecordedAnswer[] }> {
   const names = ((await manifestOf(journal, run)).lab as unknown as LabSpec).nodes.map(({ name }) => name);
   const answers: RecordedAnswer[] = [];
   const plan = await readInputs(journal, run, (commit) => {

@@ -20,7 +20,7 @@ import { EXPECTED, refusalOf } from './readers/refusals.js';
 import { readHistoryTable } from './readers/table.js';
 
 /** Reads the sources that later packages know, such as runs. Undefined for any other path. */
-export type OtherHistories = (path: string) => NetworkHistory | undefined;
+export type OtherHistories = (path: string, written: string) => NetworkHistory | undefined;
 
 const STREAMED_MEGABYTES_MAX = 2_000;
 /** Of the formats that are read as a whole. */
@@ -33,8 +33,8 @@ export const isInline = (value: string): boolean => value.trim().includes('\n');
 export const readHistoryText = (text: string): NetworkHistory => readText(textOf(text));
 
 /** Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
-export function readHistoryFile(path: string, others?: OtherHistories): NetworkHistory | undefined {
-  const other = others?.(path);
+export function readHistoryFile(path: string, others?: OtherHistories, written = path): NetworkHistory | undefined {
+  const other = others?.(path, written);
   if (other !== undefined || !existsSync(path)) return other;
   const bytes = bytesOf(path);
   mustFit(bytes, STREAMED_MEGABYTES_MAX, 'a history', 'keep a part, as with split, or editcap -s 128 for a capture');
@@ -58,14 +58,18 @@ function readText(text: Text): NetworkHistory {
 }
 
 /** By path. The runs of a sweep have one `ShareFolders`, and so read each file once. */
-const carriedTexts = new WeakMap<ShareFolders, Map<string, string>>();
+const carriedTexts = new WeakMap<object, Map<string, string>>();
 
-/** The file in the form that a run carries. */
-export function includeHistory(name: string, share: ShareFolders | undefined): ReturnType<Include> {
+/** The file in the form that a run carries. `written` is its name in the scenario. */
+export function includeHistory(
+  name: string,
+  share: Pick<ShareFolders, 'readHistory'> | undefined,
+  written = name,
+): ReturnType<Include> {
   const texts = (share && carriedTexts.get(share)) ?? new Map<string, string>();
   if (share !== undefined) carriedTexts.set(share, texts);
   if (!texts.has(name)) {
-    const history = readHistoryFile(name, share?.readHistory);
+    const history = readHistoryFile(name, share?.readHistory, written);
     if (history === undefined) return undefined;
     texts.set(name, carriedText(history));
   }

@@ -35,7 +35,8 @@ export async function addFault(context: CommandContext, command: Command,
   const ends = [written['from'] ?? [], written['to'] ?? []].flat();
   const hasOtherEnds = 'replay' in written || ends.some((name) => kindOfEnd(String(name), nodes) === undefined);
   const inventory = hasOtherEnds ? await inventoryOf(state) : undefined;
-  const known = { ...nodes, historyOf: historyLookup(readHistoryFile),
+  const others = 'replay' in written ? (await import('@netreel/share')).recordedHistories(context.paths) : undefined;
+  const known = { ...nodes, historyOf: historyLookup((file) => readHistoryFile(file, others)),
     mayBeContainer: (name: string) => hasContainer(inventory ?? [], name) };
   const read = readFault(written, known);
   const fault = !needsInventory(read) ? read

@@ -1,7 +1,7 @@
 // The workloads of a history. `load` prints all its requests in one piece when it ends.
 
 import { hostEvents, hostInputs } from '@netreel/host/records';
-import { isRecordIn } from '@netreel/sim';
+import { type AnyRecord, isRecordIn } from '@netreel/sim';
 import { type Placed, type WorkloadSeries, workloadSeries } from '@netreel/views';
 
 export interface RecordedWorkload extends WorkloadSeries {
@@ -18,6 +18,9 @@ export interface WorkloadsState {
 
 /** A visit runs `load` with `--once`, and is no workload. */
 const LOAD = /^(?:docker exec (\S+) )?load (?!.* --once$).*--(?:json|clients)\b/;
+
+export const isWorkloadInput = (body: AnyRecord): boolean =>
+  'line' in body && isRecordIn(hostInputs, body) && LOAD.test(String(body.line));
 
 export function noteWorkload({ ended, calls }: WorkloadsState, { node, record }: Placed): void {
   const { body } = record;
