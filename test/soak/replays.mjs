@@ -55,14 +55,14 @@ function replayed(name, source, beginMs, seed) {
   const node = `${network} -v /shop.cjs:/shop.cjs node:22 node /shop.cjs`;
   const scenario = {
     seed,
-    hosts: ['near', 'far'],
+    hosts: ['far', 'near'],
     began: new Date(Date.parse(`${date}Z`) - SET_UP_MS).toISOString(),
-    files: { '/shop.cjs': readFileSync(pathOf('replays/shop.cjs'), 'utf8') },
+    files: { '/shop.cjs': readFileSync(pathOf('shop.cjs'), 'utf8') },
     ...(network && { swarm: true }),
     steps: [
-      ...(network ? [{ near: 'docker network create -d overlay --attachable net' }] : []),
+      ...(network ? [{ far: 'docker network create -d overlay --attachable net' }] : []),
       { far: `docker run -d --name web -p 80:80 ${node}` },
-      { near: `docker run -d --name client ${node} http://${network ? 'web' : '192.168.65.12'} ${beginMs} ${SECONDS}` },
+      { near: `docker run -d --name client ${node} http://${network ? 'web' : '192.168.65.11'} ${beginMs} ${SECONDS}` },
       { at: `${SET_UP_MS}ms`, fault: { replay: source, ...SOURCES[source] } },
       { wait: `${SECONDS}s` },
       { near: 'docker wait client >/dev/null; docker logs client' },
@@ -82,5 +82,6 @@ function figuresOf(requests) {
     ({ 0: run, index }) => `${secondsAt(index)}-${secondsAt(index + run.length - 1)}`,
   );
   const failed = requests.length - latencies.length;
-  return `median ${latencies[latencies.length >> 1]} ms, ${failed} failed, outages ${outages.join(' ') || 'none'}`;
+  const meanMs = Math.round(latencies.reduce((sum, ms) => sum + ms, 0) / latencies.length);
+  return `median ${latencies[latencies.length >> 1]} ms, mean ${meanMs} ms, ${failed} failed, outages ${outages.join(' ') || 'none'}`;
 }

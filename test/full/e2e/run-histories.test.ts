@@ -84,7 +84,7 @@ steps:
   });
 
   it('reads a run of the first release, and refuses what is no recording', () => {
-    expect(netreel('check', join(ROOT, 'test/recordings/0.1.0/partition.reel')).stdout).toMatch(/to host2: .*1 outage/);
+    expect(netreel('check', join(ROOT, 'test/recordings/0.1.0/partition.reel')).stdout).toMatch(/to host3: .*1 outage of 11.6s/);
     expect(netreel('check', '.netreel').stderr).toContain('this folder holds no recording');
   });
 });
@@ -96,7 +96,7 @@ steps:
   - host2: docker run -d -p 80:80 nginx && sleep \${start} && docker version -f '{{.Server.Version}}'
   - { at: 1s, fault: { id: slow, delay: 600ms, from: host2 } }
   - { host1: "curl -sS --max-time \${timeout} 192.168.65.12" }
-  - { at: 10s, workload: { name: shop, from: host1, to: "http://host2/", rate: 2/s, for: 8s }, background: true }
+  - { at: 10s, workload: { name: shop, from: host1, to: "http://host2/", rate: 2/s, for: 8s } }
   - { at: 14s, lift: slow }
 `;
   const figure = ({ comparison }, name: string) => comparison.figures.find((each) => each.name === name);

@@ -38,6 +38,8 @@ interface Routing {
 const HOSTS_MAX = 100;
 /** A path that has nothing but a shorter delay is that of any lab. */
 const NOTICEABLE_NS = MILLISECOND;
+/** That of any lab's NICs. */
+const USUAL_BITS_PER_SECOND = 10e9;
 /** Stands for no limit, in a path that has one at other times. */
 const OPEN_BITS_PER_SECOND = 100e9;
 const PATH_EFFECTS = ['loss', 'burst-loss', 'corrupt', 'delay', 'bandwidth', 'replay'];
@@ -122,7 +124,7 @@ function stagesOf(lab: LabSpec, run: RunNetwork, paths: LinkPaths, origin: numbe
   });
   const routedNs = links.reduce((sum, link) => sum + (link.latencyNs ?? 0), 0);
   const { bitsPerSecond } = lab.underlay;
-  const own = { fromNs: 0, untilNs: Infinity, delayNs: routedNs || latencyNs, ...(bitsPerSecond > 0 && { bitsPerSecond }) };
+  const own = { fromNs: 0, untilNs: Infinity, delayNs: routedNs || latencyNs, ...(bitsPerSecond > 0 && bitsPerSecond < USUAL_BITS_PER_SECOND && { bitsPerSecond }) };
   return [own, ...links.map((link) => linkStage(link, run.tracesBeganNs)), ...ofRules];
 }
 
