@@ -19,8 +19,8 @@ interface Series extends Metric {
   readonly timesMs: number[];
   readonly values: number[];
   unit?: Metric['unit'];
-  /** A cell has neither a number nor a unit of time or of a share. */
-  isOther?: true;
+  /** Its first cell that has neither a number, nor a time, nor a share. */
+  other?: { readonly cell: string; readonly line: number };
 }
 
 /** Undefined if the text has no column of dates, or the columns of a history's own table. Throws a TableError. */
@@ -82,8 +82,10 @@ function cellReader(table: Table, place: number): (series: Series, row: Row, ms:
       units.set(word, word === '%' ? 'ppm' : typeof readDuration(`1${word}`) === 'number' ? 'ns' : undefined);
     const unit = units.get(word);
     const plain = cell.replace(/^(\d+),(\d{1,2}|\d{4,})$|^(0),(\d+)$/, '$1$3.$2$4');
-    if (unit === undefined && !NUMBER.test(plain)) series.isOther = true;
-    if (series.isOther) return;
+    if (unit === undefined && !NUMBER.test(plain)) {
+      series.other ??= { cell, line: row.line };
+      return;
+    }
     const value = unit === undefined ? Number(plain) : read[unit](row);
     if (value !== 0 && series.unit !== unit && series.values.some((earlier) => earlier !== 0))
       throw new TableError(`${JSON.stringify(cell)} has another kind of unit than the cells above it`, row.line);
@@ -119,8 +121,12 @@ function nameInCells({ __name__: name, ...labels }: Labels): { name: string; lab
 }
 
 function inOrder(series: Series): Metric {
-  const { timesMs, values, isOther } = series;
-  if (isOther) return { ...series, timesMs: [], values: [] };
+  const { timesMs, values, other } = series;
+  if (other !== undefined && values.length > 0)
+    throw new TableError(
+      `expected a value like the others of its series, not ${JSON.stringify(other.cell)}`,
+      other.line,
+    );
   const order = [...timesMs.keys()].sort((one, other) => timesMs[one]! - timesMs[other]!);
   return { ...series, timesMs: order.map((place) => timesMs[place]!), values: order.map((place) => values[place]!) };
 }

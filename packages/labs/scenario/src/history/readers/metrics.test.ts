@@ -96,6 +96,7 @@ it.each([
   ['{"data":{"resultType":"vector","result":[{"metric":{},"value":[1,"1"]}]}}', /no values over time.*query_range/],
   ['{"status":"error","errorType":"bad_data","error":"too many points"}', /too many points/],
   [['Time,db', ...rows('20', '80')].join('\n'), /Formatted data/],
+  [['Time,db', ...rows('20 ms', 'slow')].join('\n'), /not "slow"/],
   [['Time,cpu', ...rows('20%', '30%')].join('\n'), /Formatted data/],
   ['HOST: a  Loss%   Snt   Last\n 1.|-- gw  0.0%  10  0.3', /mtr.*ping -D/],
   ['Reply from 192.0.2.1: bytes=32 time=45ms TTL=125', /Windows.*ping -D/],
