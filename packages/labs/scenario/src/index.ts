@@ -116,5 +116,6 @@ export {
 } from './history/read.js';
 export { kindOfEnd } from './faults/ends.js';
 export { windowOf } from './history/window.js';
+export { packetsOf } from './history/readers/capture/file.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';
 export { TableError } from './links/table.js';

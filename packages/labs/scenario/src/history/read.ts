@@ -3,35 +3,58 @@
 import { existsSync } from 'node:fs';
 import type { NetworkHistory } from '@netreel/host';
 import type { Include } from '../expand.js';
-import { TableError } from '../links/table.js';
+import { TableError, type Text, textOf } from '../links/table.js';
 import type { ScenarioSource } from '../position.js';
 import type { ShareFolders } from '../share.js';
-import { readTextFile } from '../text-file.js';
 import { carriedText, isCarried, readCarried } from './carried.js';
+import { bytesOf, decodedText, mustFit, wholeOf } from './input.js';
+import { readCapture } from './readers/capture/capture.js';
+import { isCapture } from './readers/capture/file.js';
+import { isDockerEvents, readDockerEvents } from './readers/docker-events.js';
+import { readGrafana } from './readers/grafana.js';
 import { readIperf } from './readers/iperf.js';
 import { readMahimahi } from './readers/mahimahi.js';
 import { isPingOutput, readPing } from './readers/ping.js';
-import { EXPECTED_HEADER, readHistoryTable } from './readers/table.js';
+import { isPrometheus, readPrometheus } from './readers/prometheus.js';
+import { EXPECTED, refusalOf } from './readers/refusals.js';
+import { readHistoryTable } from './readers/table.js';
 
 /** Reads the sources that later packages know, such as runs. Undefined for any other path. */
 export type OtherHistories = (path: string) => NetworkHistory | undefined;
 
-const EXPECTED = `${EXPECTED_HEADER}, the output of ping -D or iperf3 -J, or Mahimahi's milliseconds, one in each line`;
+const STREAMED_MEGABYTES_MAX = 2_000;
+/** Of the formats that are read as a whole. */
+const HELD_MEGABYTES_MAX = 100;
 
 /** A value with a line break is the history itself, and no file's name. */
 export const isInline = (value: string): boolean => value.trim().includes('\n');
 
 /** Throws a TableError. */
-export function readHistoryText(text: string): NetworkHistory {
-  if (isCarried(text)) return readCarried(text);
-  if (/^\s{0,9}\{\s*"/m.test(text)) return readIperf(text);
-  if (isPingOutput(text)) return readPing(text);
-  return readHistoryTable(text) ?? readMahimahi(text, EXPECTED);
-}
+export const readHistoryText = (text: string): NetworkHistory => readText(textOf(text));
 
 /** Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
 export function readHistoryFile(path: string, others?: OtherHistories): NetworkHistory | undefined {
-  return others?.(path) ?? (existsSync(path) ? readHistoryText(readTextFile(path)) : undefined);
+  const other = others?.(path);
+  if (other !== undefined || !existsSync(path)) return other;
+  const bytes = bytesOf(path);
+  mustFit(bytes, STREAMED_MEGABYTES_MAX, 'a history', 'keep a part, as with split, or editcap -s 128 for a capture');
+  return isCapture(bytes.head) ? readCapture(bytes) : readText(decodedText(bytes));
+}
+
+function readText(text: Text): NetworkHistory {
+  const { head } = text;
+  const whole = (kind: string): string => {
+    mustFit(text, HELD_MEGABYTES_MAX, kind, 'record a shorter time');
+    return wholeOf(text);
+  };
+  if (isCarried(head)) return readCarried(wholeOf(text));
+  if (isDockerEvents(head)) return readDockerEvents(text);
+  if (isPrometheus(head)) return readPrometheus(whole('the JSON of Prometheus'));
+  if (isPingOutput(head)) return readPing(text);
+  const refusal = refusalOf(head);
+  if (refusal !== undefined) throw new TableError(refusal);
+  if (/^\s{0,9}\{\s*"/m.test(head)) return readIperf(whole('the JSON of iperf3'));
+  return readGrafana(text) ?? readHistoryTable(text) ?? readMahimahi(text, EXPECTED);
 }
 
 /** By path. The runs of a sweep have one `ShareFolders`, and so read each file once. */
