@@ -22,6 +22,7 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   reorder: '{ reorder: 40%, by: 4ms, for: 3s }',
   corrupt: '{ corrupt: 30%, bytes: 2, for: 3s }',
   bandwidth: '{ bandwidth: 1Mbit, queue: 5, for: 3s }',
+  replay: '{ replay: "time,rtt,loss,host,state\\n0,20ms,10%\\n1s,80ms,100%\\n2s,,,host2,paused\\n3s,,,,end" }',
   mtu: '{ mtu: 1000, icmp: true, for: 3s }',
   isolate: '{ isolate: web, from: box, direction: in, for: 3s }',
   dns: '{ dns: partial, for: 3s }',

@@ -2,7 +2,7 @@
 
 import { describeFaults } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
-import type { StepResult } from '@netreel/world';
+import type { FaultStep, StepResult } from '@netreel/world';
 
 const PLAN_OPTION = / --(visit|arrivals|think) '\{/;
 
@@ -19,6 +19,11 @@ export function complaintsBeside(output: string, { complaints }: StepResult): st
     const [, wish, quoted = ''] = OUTPUT_COMPLAINT.exec(complaint) ?? [];
     return wish !== undefined && quoted !== '' && JSON.stringify(output).includes(quoted) ? wish : complaint;
   });
+}
+
+function faultLine({ leader, rules, forNs }: FaultStep): string {
+  const target = leader ? ` on ${leader.member}, the leader of ${leader.group}` : '';
+  return `fault${target}: ${describeFaults(rules)}${forNs === undefined ? '' : `, for ${writeDuration(forNs)}`}`;
 }
 
 /** What was done, in one line. */
@@ -39,7 +44,7 @@ export function headline(result: StepResult): string {
         const why = member === undefined ? `no leader of ${group} was found` : `the leader ${member} is on both sides`;
         return `fault: no effect, as ${why}`;
       }
-      return `fault${step.leader ? ` on ${step.leader.member}, the leader of ${step.leader.group}` : ''}: ${describeFaults(step.rules)}${step.forNs === undefined ? '' : `, for ${writeDuration(step.forNs)}`}`;
+      return faultLine(step);
     case 'lift':
       return `lift: ${step.ids.join(', ')}`;
     case 'seed':

@@ -112,7 +112,8 @@ export class Faults {
     this.frozenAt = machine.trueNow();
     for (const rule of [...this.rules.values()]) {
       if (rule.effect.kind !== 'replay' || !isInOutage(rule.effect, machine.lab, this.frozenAt)) continue;
-      machine.emit({ type: 'FaultAdded', rule: { ...rule, effect: { ...rule.effect, isInOutage: true } } } as AnyRecord);
+      const effect = { ...rule.effect, isInOutage: true };
+      machine.emit({ type: 'FaultAdded', rule: { ...rule, effect } } as AnyRecord);
     }
   }
 

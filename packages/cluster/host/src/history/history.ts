@@ -1,6 +1,6 @@
 // A network's past, whatever has recorded it. Times are nanoseconds since its beginning.
 
-import type { DeliverySlots, StepSeries } from '@netreel/sim';
+import { type DeliverySlots, type StepSeries, squareRoot } from '@netreel/sim';
 
 const ALL_PPM = 1_000_000;
 
@@ -53,7 +53,7 @@ export interface NetworkHistory {
 export function oneWayOf(path: PathSeries): PathSeries {
   const { isRoundTrip, delayNs, lossPpm } = path;
   if (!isRoundTrip) return path;
-  const lostOneWay = (ppm: number): number => Math.round(ALL_PPM * (1 - Math.sqrt(1 - ppm / ALL_PPM)));
+  const lostOneWay = (ppm: number): number => Math.round(ALL_PPM * (1 - squareRoot(1 - ppm / ALL_PPM)));
   return {
     ...path,
     isRoundTrip: false,

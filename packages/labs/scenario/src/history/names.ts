@@ -63,7 +63,8 @@ export function placed(history: NetworkHistory, options: NameOptions, known: Kno
     ...subjects.flatMap(({ hosts }) => hosts).filter((name) => kindOfEnd(name, known) !== 'node'),
   ]);
   if (missing.size > 0) {
-    const advice = `give map: { ${[...missing][0]!}: ${known.hosts[0]!} }, and ${OTHERS}: ${LEFT_OUT} in it to leave the rest out`;
+    const example = `map: { ${[...missing][0]!}: ${known.hosts[0]!} }`;
+    const advice = `give ${example}, and ${OTHERS}: ${LEFT_OUT} in it to leave the rest out`;
     return { path: ['replay'], problem: `${known.place} has no ${choices([...missing])}; ${advice}` };
   }
   const mixed = paths.find(({ from, to }) => new Set([...from, ...to].map((name) => kindOfEnd(name, known))).size > 1);

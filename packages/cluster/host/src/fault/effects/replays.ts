@@ -64,7 +64,8 @@ export const DOWNTIME_EFFECTS: Declarations<DowntimeReplay> = {
   'replay-downtimes': {
     words({ downtimes, ...replayed }) {
       const { container } = downtimes[0]!;
-      return `replays ${counted(downtimes.length, 'downtime')}${container && ` of ${container}`} in ${nameOf(replayed)}`;
+      const subject = container && ` of ${container}`;
+      return `replays ${counted(downtimes.length, 'downtime')}${subject} in ${nameOf(replayed)}`;
     },
     size: ({ file }) => file,
     written: ({ downtimes, lengthNs }, { from }) => ({

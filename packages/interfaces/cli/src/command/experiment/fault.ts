@@ -69,11 +69,13 @@ Pick<LabState, 'hosts' | 'nodes' | 'outside' | 'underlay'>): KnownNodes {
 
 /**
  * As in a scenario. Lists may be written with commas alone, groups with a bar between: `host1 | host2, host3`. Without
- * a bar each host is alone.
+ * a bar each host is alone. `--map` also takes `eu=host1,us=host2`.
  */
 function valueOf(option: string, text: string | true): unknown {
   if (text === true || option === '--replay') return text;
-  if (option === '--map' && text.includes('=')) return Object.fromEntries(text.split(',').map((pair) => pair.trim().split('=')));
+  if (option === '--map' && text.includes('=')) {
+    return Object.fromEntries(text.split(',').map((pair) => pair.trim().split('=')));
+  }
   if (option === '--partition' && !text.includes('[')) {
     return text.split(text.includes('|') ? '|' : ',').map((group) => group.split(',').map((name) => name.trim()));
   }
