@@ -212,6 +212,9 @@ importers:
       '@netreel/guests':
         specifier: workspace:*
         version: link:../../guests/guests
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
@@ -227,6 +230,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/trials':
         specifier: workspace:*
         version: link:../trials

@@ -1,16 +1,19 @@
 // A finding as lines that a person reads.
 
 import { stackLines } from '@netreel/lab';
+import { writeLength } from '@netreel/scenario';
 import {
+  type ScheduleStep,
   type Trial,
   type WrittenStep,
   isCommand,
+  isFault,
   isSeed,
   timeText,
   timelinesOf,
   writtenStep,
 } from '@netreel/schedules';
-import { formatTime, quirks } from '@netreel/sim';
+import { SECOND, formatTime, quirks } from '@netreel/sim';
 import { anomalyLines } from '@netreel/views';
 import type { Finding } from './finding.js';
 
@@ -93,13 +96,24 @@ export function scheduleLines({ meanwhile }: Trial): string[] {
   return meanwhile
     .filter((step) => !isSeed(step))
     .map((step) => {
-      const { at, title, ...rest } = writtenStep(step);
+      const { at, title, ...rest } = briefStep(step);
       const [[what, value] = ['', '']] = Object.entries(rest);
       const undo = isCommand(step) ? step.undo : undefined;
       const remark = title ?? (undo && `undone at ${timeText(undo.at)}`);
       const line = `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
       return remark === undefined ? line : `${line}   # ${String(remark)}`;
     });
+}
+
+/** A window of a history is named by its place in the file, without its rows. */
+function briefStep(step: ScheduleStep): WrittenStep {
+  if (!isFault(step) || step.excerpt === undefined) return writtenStep(step);
+  const { file, offsetNs, lengthNs } = step.excerpt;
+  const write = (ns: number): string => (ns % SECOND === 0 ? writeLength(ns) : timeText(ns));
+  return writtenStep({
+    ...step,
+    keys: { ...step.keys, replay: file || '…', offset: write(offsetNs), for: write(lengthNs) },
+  });
 }
 
 function unquoted(value: unknown): string {

@@ -1,17 +1,18 @@
 // Derives the budget of a search from the scenario's file and its runs without faults.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
+import { type ScenarioSource, exploreOf, readBudget, scenarioOf, writeLength } from '@netreel/scenario';
 import { type Budget, type Moment, hasFaults, overAtOf } from '@netreel/schedules';
-import { MINUTE, hasRealImages, writeDuration } from '@netreel/sim';
+import { MILLISECOND, MINUTE, SECOND, type SimTime, hasRealImages, writeDuration } from '@netreel/sim';
 import { CRASH_CHECK, type Failure, SIMULATOR_CHECK, type TrialResult, isTimedOut } from '@netreel/trials';
 import type { Workload } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { ApplicationFacts } from './application-facts.js';
 import { lackingWaitNs } from './application-times.js';
 import { notesOf } from './budget-notes.js';
+import { Windows } from './history/windows.js';
 import type { ScheduleRunner } from './schedule-runner.js';
-import { withLongerWait } from './searched-scenario.js';
+import { type SearchedScenario, withLongerWait } from './searched-scenario.js';
 import { longestGraceNs, measureStopNs } from './stop-time.js';
 
 export interface Preparation {
@@ -37,6 +38,7 @@ export async function prepare(
   bugs: readonly string[],
   first: TrialResult | undefined,
   notice: (text: string) => void,
+  playsOnlyHistory = false,
 ): Promise<Preparation> {
   const { written } = runner;
   const ranPrograms = first?.inventory?.ranPrograms === true;
@@ -65,6 +67,13 @@ export async function prepare(
     || outside.length > 0;
   // The commands of a scenario without a wait run beside the faults, and judge too.
   if (!hasPrograms && !span.hasFinalSteps && never.length + workloads.length === 0 && span.to > span.from) {
+    placeWindows(
+      source,
+      written,
+      baseline,
+      [base.between[0], Math.max(base.between[1], base.between[0] + SECOND)],
+      notice,
+    );
     return { budget: base, baseline, seen: {}, graceNs: 0 };
   }
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
@@ -89,7 +98,8 @@ export async function prepare(
     outside,
     endsWithFinalReads,
   };
-  return prepareApplication({ base, facts, looksAtEnd, baseline, points: crashPoints!.points }, runner, bugs, notice);
+  const points = crashPoints!.points;
+  return prepareApplication({ base, facts, looksAtEnd, baseline, points, playsOnlyHistory }, runner, bugs, notice);
 }
 
 interface Surveyed {
@@ -99,10 +109,11 @@ interface Surveyed {
   readonly looksAtEnd: boolean;
   readonly baseline: TrialResult;
   readonly points: readonly Moment[];
+  readonly playsOnlyHistory: boolean;
 }
 
 async function prepareApplication(
-  { base, facts, looksAtEnd, baseline, points }: Surveyed,
+  { base, facts, looksAtEnd, baseline, points, playsOnlyHistory }: Surveyed,
   runner: ScheduleRunner,
   bugs: readonly string[],
   notice: (text: string) => void,
@@ -111,13 +122,17 @@ async function prepareApplication(
   const { source, stated, span, moments, ranPrograms } = facts;
   const { budget, choice, omissions } = applicationBudget(base, facts);
   const { healedAt, setUpEndsAt, variations } = budget.application!;
-  const stoppable = choice.targets.filter((each) => !choice.occupied.has(each));
+  const stoppable = playsOnlyHistory ? [] : choice.targets.filter((each) => !choice.occupied.has(each));
   const stopNs = looksAtEnd
     ? await measureStopNs(runner, { ...written.undisturbed, bugs }, budget, stoppable)
     : longestGraceNs(stoppable);
   const overAt = overAtOf(budget, stopNs);
-  [...notesOf(choice, budget, overAt), ...omissions].forEach(notice);
-  if (!hasFaults(budget) && variations === undefined && stated.kinds?.length !== 0) {
+  if (!playsOnlyHistory) [...notesOf(choice, budget, overAt), ...omissions].forEach(notice);
+  // Only what looks at the lab's end, or at no request, needs a quiet phase after a window.
+  const needsQuiet =
+    looksAtEnd || (stated.quiet ?? stated.between) !== undefined || Object.keys(span.workloads).length === 0;
+  placeWindows(source, written, baseline, [budget.between[0], needsQuiet ? healedAt : span.to], notice);
+  if (!playsOnlyHistory && !hasFaults(budget) && variations === undefined && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
   if (setUpEndsAt !== undefined) runner.setUp = span.setUp;
@@ -139,6 +154,33 @@ async function prepareApplication(
     seen: { moments: moments.filter(isInTime), crashPoints: { points: points.filter(isInTime) } },
     graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0,
   };
+}
+
+/** The windows of long replays play within `bounds`, and only while the scenario would play the replays. */
+function placeWindows(
+  source: ScenarioSource,
+  written: SearchedScenario,
+  { stepsAt = [] }: TrialResult,
+  bounds: readonly [SimTime, SimTime],
+  notice: (text: string) => void,
+): void {
+  const { longReplays } = written;
+  if (longReplays.length === 0) return;
+  const spans = [bounds, ...longReplays.map(({ spanIn }) => spanIn(stepsAt))];
+  const from = Math.ceil(Math.max(...spans.map(([start]) => start)) / MILLISECOND) * MILLISECOND;
+  const to = Math.min(...spans.map(([, end]) => end));
+  if (to - from < SECOND / 2) {
+    throw source.error(
+      ['steps'],
+      'the replay leaves no time for its windows: begin it before the longest wait, and lift it no sooner than that ends',
+    );
+  }
+  const windows = (written.windows = new Windows(longReplays, [from, to]));
+  const files = [...new Set(longReplays.map(({ file }) => file || 'the history'))].join(' and ');
+  notice(
+    `the replay of ${files} lasts ${writeLength(windows.lengthNs)}, longer than the work: `
+      + `windows of ${writeLength(windows.windowNs)} play from ${writeDuration(from)} on, the roughest first`,
+  );
 }
 
 /** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */

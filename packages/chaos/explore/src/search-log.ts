@@ -3,10 +3,12 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { FileLock } from '@netreel/errors';
-import { type Paths, runAndRecord } from '@netreel/lab';
+import { type Outcome, type Paths, runAndRecord } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
 import { TIMED_OUT, isSame } from '@netreel/trials';
+import type { StepResult } from '@netreel/world';
 import { type FindingRecord, type SearchRecord, lockSearch, writeSearch } from './search-record.js';
 
 /** Progress is written at most this often. */
@@ -59,15 +61,24 @@ export class SearchLog {
   }
 }
 
+export type RecordedRunObserver = (lab: LabSpec, results: readonly StepResult[], outcome: Outcome) => void;
+
 /** Records a run of the finding's file, unless that may never end. One that is not recorded is still a finding. */
 export async function withRecordedRun(
   context: { readonly paths: Paths; readonly notice: (text: string) => void },
   finding: FindingRecord,
+  recorded: RecordedRunObserver,
 ): Promise<FindingRecord> {
   if (isSame(finding, TIMED_OUT)) return finding;
   try {
     const { scenario, text } = readScenarioFile(finding.file, undefined, sharing({ ...context, notice: () => {} }));
-    const { run, verdict } = await runAndRecord(context, scenario, text, { result: () => {}, notice: () => {} });
+    const results: StepResult[] = [];
+    const outcome = await runAndRecord(context, scenario, text, {
+      result: (result) => void results.push(result),
+      notice: () => {},
+    });
+    const { run, verdict } = outcome;
+    recorded(scenario.lab, results, outcome);
     if (verdict === 'held') context.notice(`${finding.name} did not fail in its recorded run ${run}`);
     return { ...finding, recordedRun: run };
   } catch (error) {

@@ -19,6 +19,7 @@ import { withStrikes } from './chased.js';
 import { Coverage, type CoverageSummary } from './coverage.js';
 import type { Finding } from './finding.js';
 import { FINE_GENERATION_PART, fineSeries, isFineGeneration } from './fine-runs.js';
+import { caveatsOf } from './history/long-replays.js';
 import { prepare } from './preparation.js';
 import { Properties, type PropertySummary } from './properties.js';
 import { ScheduleRunner } from './schedule-runner.js';
@@ -28,7 +29,7 @@ import { type Outcome, Series, SeriesLength } from './series.js';
 import type { ShrinkHost } from './shrinker.js';
 import { Rota } from './strategies/rota.js';
 import { type Found, Triage } from './triage.js';
-import { Tried, type TriedSummary } from './tried.js';
+import { Tried, type TriedSummary, isMissedOutage } from './tried.js';
 import type { UndecidedRuns } from './undecided-runs.js';
 
 export interface SearchHost extends ShrinkHost {
@@ -66,6 +67,8 @@ export class Search {
   private readonly length = new SeriesLength();
   private readonly runner: ScheduleRunner;
   private readonly triage: Triage;
+  /** No fault is drawn, and nothing is varied, that the history did not have. */
+  private readonly playsOnlyHistory: boolean;
   private trials = 0;
   private baseline: TrialResult | undefined;
   /** The room for faults, unless the scenario chooses its interleaving. */
@@ -79,7 +82,11 @@ export class Search {
     private readonly host: SearchHost,
     private readonly options: SearchOptions = {},
   ) {
-    this.rota = new Rota(options.strategies);
+    const chosen =
+      options.strategies
+      ?? (written.longReplays.length > 0 && !written.statesFaults ? ['history' as const] : undefined);
+    this.playsOnlyHistory = written.longReplays.length > 0 && chosen?.every((name) => name === 'history') === true;
+    this.rota = new Rota(chosen);
     this.deadline = new Deadline(options.timeMs);
     this.runner = new ScheduleRunner(written, host.pool, host.cache, this.deadline);
     this.runner.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
@@ -152,7 +159,9 @@ export class Search {
       this.triage.bugs,
       await this.undisturbed(),
       notice,
+      this.playsOnlyHistory,
     );
+    this.caveats = mergeCaveats([...this.caveats, ...this.written.longReplays.flatMap(caveatsOf)]);
     const { rareLines = [] } = this.baseline!;
     this.baseline = baseline;
     this.covered.add(baseline);
@@ -179,7 +188,7 @@ export class Search {
     if (baseline !== undefined) await this.examineUndisturbed(this.undisturbedTrial, baseline);
     const opening = this.rota.openingRunsOf(budget);
     for (let from = seeds.from, generation = opening > 0 ? -1 : 0; from < end && !this.isOver(); generation++) {
-      const isFine = this.hidesInterleavings && isFineGeneration(generation);
+      const isFine = this.hidesInterleavings && !this.playsOnlyHistory && isFineGeneration(generation);
       const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
       const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
       const usual = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
@@ -192,6 +201,7 @@ export class Search {
       from = (outcomes.at(-1)?.schedules.at(-1)?.seed ?? end) + 1;
     }
     await triage.end();
+    this.counts.end(this.written.windows);
     const { doubt } = this.counts;
     if (doubt === undefined || triage.findings.length > 0) return;
     triage.undecided.addOfSearch(
@@ -227,7 +237,11 @@ export class Search {
     const ofBranches = branches
       .flatMap((each) => each.verdict.caveats ?? [])
       .filter(({ kind }) => kind !== 'no-effect');
-    const telling = [...(verdict.caveats ?? []), ...ofBranches].filter((caveat) => isTelling(caveat, budget));
+    // A window whose outages met no traffic counts as not played.
+    const own = (verdict.caveats ?? []).filter(
+      (caveat) => schedules[0]!.strategy !== 'history' || !isMissedOutage(caveat),
+    );
+    const telling = [...own, ...ofBranches].filter((caveat) => isTelling(caveat, budget));
     this.caveats = mergeCaveats([...this.caveats, ...telling]);
     this.hidesInterleavings ||= verdict.hidesInterleavings === true;
     this.runs += schedules.length;

@@ -5,6 +5,8 @@ import { type ScheduleStep, type Trial, type WrittenStep, writtenSchedule } from
 import { type Json, type LabSpec, SECOND, writeDuration } from '@netreel/sim';
 import { CRASH_CHECK, WrittenScenario, waitOf } from '@netreel/trials';
 import { STORM_CHECK } from '@netreel/views';
+import { type LongReplay, NESTING } from './history/long-replays.js';
+import type { Windows } from './history/windows.js';
 
 type Content = ReturnType<WrittenScenario['with']>;
 
@@ -25,10 +27,17 @@ const DEFAULT_CHECKS: readonly Json[] = [
 export class SearchedScenario extends WrittenScenario {
   /** The least time that a trial goes on after its last fault. */
   settlingNs = SECOND;
+  /** Those of `longReplays`, once the run without faults has shown when they can play. */
+  windows: Windows | undefined;
   /** The file's own `meanwhile`. */
   private readonly ownSchedule: readonly ScheduleStep[];
 
-  constructor(source: Pick<ScenarioText, 'file' | 'value' | 'included'>, lab: LabSpec) {
+  /** `longReplays` have been taken out of `source`. */
+  constructor(
+    source: Pick<ScenarioText, 'file' | 'value' | 'included'>,
+    lab: LabSpec,
+    readonly longReplays: readonly LongReplay[] = [],
+  ) {
     super(source, lab);
     const { meanwhile, hosts } = this.trial;
     this.ownSchedule = meanwhile.map((step) => scheduleStepOf(step, hosts));
@@ -50,6 +59,13 @@ export class SearchedScenario extends WrittenScenario {
       ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined)
       || this.trial.steps.some((step) => 'workload' in step)
     );
+  }
+
+  get statesFaults(): boolean {
+    return ['kinds', 'operations', 'steps'].some((key) => {
+      const stated = (this.file['explore'] as Content | undefined)?.[key];
+      return stated !== undefined && [stated].flat().length > 0;
+    });
   }
 
   get hasStrictDisk(): boolean {
@@ -98,9 +114,6 @@ export class SearchedScenario extends WrittenScenario {
     this.file = { ...this.file, steps: withLongerWait(this.undisturbed, ns).steps };
   }
 }
-
-/** The keys under which a step has further steps. */
-const NESTING = ['together', 'do'];
 
 const innerStepsOf = (step: WrittenStep, key: string): readonly WrittenStep[] =>
   Array.isArray(step[key]) ? (step[key] as readonly WrittenStep[]) : [];

@@ -18,6 +18,7 @@ import {
 } from '@netreel/schedules';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { type Phase, type ProbeOrders, type TrialResult, waitOf } from '@netreel/trials';
+import type { Windows } from './history/windows.js';
 import type { SearchedScenario } from './searched-scenario.js';
 
 export type Proposal = Pick<Schedule, 'plan' | 'strategy' | 'branching'>;
@@ -90,6 +91,7 @@ export class Series {
       && from <= budget.between[0]
       && budget.between[1] < to
       && meanwhile.length === 0
+      && written.windows === undefined
       && !written.hasFinalChecks;
     // A fault may be longer than the scenario's own wait.
     const settledAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
@@ -100,6 +102,10 @@ export class Series {
       : budget.application === undefined
         ? inSeconds(settledAt - budget.between[0]) + REPAIR_NS
         : inSeconds(to - budget.between[0]);
+  }
+
+  get windows(): Windows | undefined {
+    return this.written.windows;
   }
 
   /** Whether a trial can have several schedules. */

@@ -20,6 +20,8 @@ import {
   withTimelines,
 } from '@netreel/schedules';
 import type { Failure } from '@netreel/trials';
+import { withShortestWindow } from './history/shortest.js';
+import { isExcerpt } from './history/windows.js';
 import type { ScheduleRunner } from './schedule-runner.js';
 
 /** The most runs spent on one failure. */
@@ -74,7 +76,9 @@ export class Shrinker {
       && (await this.fails(candidate))
       && (trial.bugs.length === 0 || !(await this.fails({ ...candidate, bugs: [] })));
     const keepsSteps = this.failure.isStep === true || this.budget?.application !== undefined;
-    let best = await this.follow(shrunk(trial, keepsSteps), test);
+    const { windows } = this.runner.written;
+    const cut = windows === undefined ? trial : await this.follow(withShortestWindow(trial, windows), test);
+    let best = await this.follow(shrunk(cut, keepsSteps), test);
     for (;;) {
       const aimed = await this.aimedWithFewer(best, test);
       if (aimed === undefined) return this.withFewerCommands(best, test);
@@ -96,8 +100,9 @@ export class Shrinker {
   /** Rounding must not move a fault of an application into the set-up or the quiet phase. */
   private boundsOf({ meanwhile }: Trial): (candidate: Trial) => boolean {
     if (this.budget?.application === undefined) return () => true;
-    // A seed or a variation is never moved, and may come before the first fault.
-    const isBound = (step: ScheduleStep): boolean => !isSeed(step) && variationOf(step) === undefined;
+    // A seed, a variation or a window is never moved, and may lie outside the time of faults.
+    const isBound = (step: ScheduleStep): boolean =>
+      !isSeed(step) && variationOf(step) === undefined && !isExcerpt(step);
     const from = Math.min(this.budget.between[0], ...meanwhile.filter(isBound).map(({ at }) => at));
     const to = Math.max(this.budget.application.healedAt, ...meanwhile.filter(isBound).map(endOf));
     return (candidate) =>

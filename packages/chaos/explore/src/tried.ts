@@ -2,7 +2,10 @@
 
 import { type ScheduleStep, type Trial, aimOf, isFault, isSeed, writtenStep } from '@netreel/schedules';
 import type { UndecidedCheck, TrialResult } from '@netreel/trials';
+import { type CaveatGroup, NO_OUTAGE_MET } from '@netreel/views';
 import { type CrashPointSummary, CrashTally } from './crash-tally.js';
+import { type HistorySummary, historySummary } from './history/played.js';
+import { type Window, type Windows, windowIn } from './history/windows.js';
 import type { Outcome, Schedule } from './series.js';
 import { hasSpoiltSetUp } from './spoilt-set-up.js';
 
@@ -22,6 +25,8 @@ export interface TriedSummary {
   readonly spoiltSetUps: number;
   /** Absent if no run had any. */
   readonly crashPoints?: CrashPointSummary;
+  /** Of a search with a long replay, once it has ended. */
+  readonly history?: HistorySummary;
 }
 
 const increment = (counts: Record<string, number>, keys: readonly string[]): void => {
@@ -36,15 +41,25 @@ export class Tried {
   private spoiltSetUps = 0;
   /** By seed: the strategies of the runs that may become findings. */
   private readonly suspects = new Map<number, StrategyCount>();
+  private readonly played: Window[] = [];
+  private missedWindows = 0;
+  private history: HistorySummary | undefined;
   private first: { readonly trial: Trial; readonly likeness: string } | undefined;
   private runs = 0;
   private hasDrawn = false;
   private areAlike = true;
 
   get summary(): TriedSummary {
-    const { faults, varied, strategies, spoiltSetUps } = this;
+    const { faults, varied, strategies, spoiltSetUps, history } = this;
     const crashPoints = this.crashPoints.summary;
-    return { faults, varied, strategies, spoiltSetUps, ...(crashPoints && { crashPoints }) };
+    return {
+      faults,
+      varied,
+      strategies,
+      spoiltSetUps,
+      ...(crashPoints && { crashPoints }),
+      ...(history && { history }),
+    };
   }
 
   /** `trial` has all schedules of the outcome. */
@@ -52,6 +67,7 @@ export class Tried {
     const isSpoilt = hasSpoiltSetUp(trial, verdict);
     const met = isSpoilt ? [] : metStepsOf(trial, verdict);
     if (isSpoilt) this.spoiltSetUps += schedules.length;
+    if (windowIn(trial.meanwhile) !== undefined) this.countWindow(windowIn(met), verdict);
     const inBranches = branches.flatMap((branch) => this.countBranch(branch));
     schedules.forEach((schedule, place) => {
       const count = this.countStrategy(schedule, verdict, schedules.length);
@@ -65,6 +81,10 @@ export class Tried {
     this.runs += schedules.length;
   }
 
+  end(windows: Windows | undefined): void {
+    this.history = windows && historySummary(windows, this.played, this.missedWindows);
+  }
+
   /** The run with this seed has led to a finding. */
   found(seed: number): void {
     const count = this.suspects.get(seed);
@@ -75,8 +95,21 @@ export class Tried {
   get doubt(): { readonly check: UndecidedCheck; readonly trial: Trial } | undefined {
     if (this.first === undefined) return undefined;
     const hitNothing = this.hasDrawn && Object.keys({ ...this.faults, ...this.varied }).length === 0;
-    const words = hitNothing ? HIT_NOTHING : this.areAlike && this.runs > 1 ? ALL_ALIKE : undefined;
+    const playedNothing = this.missedWindows > 0 && this.history?.windows === 0;
+    const words = playedNothing
+      ? PLAYED_NOTHING
+      : hitNothing
+        ? HIT_NOTHING
+        : this.areAlike && this.runs > 1
+          ? ALL_ALIKE
+          : undefined;
     return words && { check: { check: 'the search', ...words }, trial: this.first.trial };
+  }
+
+  /** `met` is undefined if the run's window met nothing. */
+  private countWindow(met: Window | undefined, { caveats = [], undecided }: TrialResult): void {
+    if (met === undefined || caveats.some(isMissedOutage)) this.missedWindows++;
+    else if (undecided === undefined) this.played.push(met);
   }
 
   /** Returns the steps that met something. */
@@ -110,10 +143,18 @@ export class Tried {
   }
 }
 
+export const isMissedOutage = ({ detail }: CaveatGroup): boolean => detail.startsWith(NO_OUTAGE_MET);
+
 const HIT_NOTHING = {
   detail: 'it hit nothing',
   reason: 'no fault or variation met an operation, a packet or a running program',
   remedy: 'let explore.between lie in the time of the work, and let explore.kinds and explore.targets fit what runs',
+};
+
+const PLAYED_NOTHING = {
+  detail: 'it played nothing of the history',
+  reason: 'no window met the traffic of the work',
+  remedy: "let the replay's from, to and map name the hosts or containers between which the work goes on",
 };
 
 const ALL_ALIKE = {

@@ -40,4 +40,5 @@ export {
 } from './run/sweep-results.js';
 export type { CoverageResult } from './search/coverage.js';
 export type { SearchRequest, SearchResult, SearchedFunction } from './search/request.js';
+export type { ReplayedRun } from './search/request.js';
 export { runSearch } from './search/run-search.js';

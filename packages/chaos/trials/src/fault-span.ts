@@ -18,6 +18,11 @@ export interface FaultSpan {
 
 type Span = readonly [SimTime, SimTime];
 
+export const stepTimesOf = (results: readonly StepResult[]): { span: FaultSpan; stepsAt: SimTime[] } => ({
+  span: faultSpanOf(results),
+  stepsAt: [...results].sort((a, b) => a.index - b.index).map(({ startedAt }) => startedAt),
+});
+
 /** The longest wait, as far as the longest workload runs in it. `results` are those of the steps. */
 export function faultSpanOf(results: readonly StepResult[]): FaultSpan {
   const room = roomOf(results);

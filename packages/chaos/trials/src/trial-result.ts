@@ -66,6 +66,8 @@ export interface TrialResult extends Seen {
   readonly series?: { readonly schedules: number; readonly hasRecovered: boolean };
   /** The room for faults. It comes with an inventory. */
   readonly span?: FaultSpan;
+  /** When each step began. These come with an inventory too. */
+  readonly stepsAt?: readonly SimTime[];
   /** A program ran whose threads interleave in more ways with `interleaving: fine`. */
   readonly hidesInterleavings?: true;
   readonly stacks?: StackReport;

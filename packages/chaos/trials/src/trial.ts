@@ -12,7 +12,7 @@ import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, judgePings,
   judgementsOfCutRun, questionsOf, workloadCaveats } from '@netreel/lab';
-import { faultSpanOf } from './fault-span.js';
+import { stepTimesOf } from './fault-span.js';
 import type { Branch, Job } from './job.js';
 import { Phases } from './phases.js';
 import { StackProbe } from './probes/stacks.js';
@@ -204,7 +204,7 @@ export class TrialRun {
     return { ...verdict, ...probes.end(), ...observed, ...(caveats.length > 0 && { caveats }),
       ...(hidesInterleavings && { hidesInterleavings }), ...(watch && { imageIds }),
       ...(this.stacks && { stacks: this.stacks.report() }),
-      ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };
+      ...(options.inventory && stepTimesOf(results.filter(({ index }) => index < scenario.steps.length))) };
   }
 
   private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, startedMs: number,

@@ -70,7 +70,7 @@ export { cutLinks, dropsAll } from './links/link-faults.js';
 export type { LinkEvent, WaySink } from './meter/meter.js';
 export type { TcpPlace, TcpQuantity, TcpSink, TrafficPlace, TrafficQuantity, TrafficSink } from './meter/meter.js';
 export { LinkPaths, adviceToLinkRouter, describeLink } from './links/paths.js';
-export { countBelow, meanOf } from './links/rate.js';
+export { countBelow, meanOf, rateSteps } from './links/rate.js';
 export { describeFaults, isIsolation } from './fault/describe.js';
 export type { DowntimeReplay, PathReplay, Replayed } from './fault/effects/replays.js';
 export type { Downtime, HistoryPath, NetworkHistory, PathSeries, TimeSpan } from './history/history.js';

@@ -94,6 +94,8 @@ function split<T>(items: readonly T[], pieces: number): T[][] {
 /** Steps that are left of several schedules lie minutes apart. Whole minutes go, which keeps timers in phase. */
 function* withShorterGaps(trial: Trial, from: SimTime): Shrinking<Trial> {
   let best = trial;
+  // A replay begins no sooner than its scenario says.
+  if (trial.meanwhile.some((step) => isFault(step) && step.excerpt !== undefined)) return best;
   for (let index = 0; index < best.meanwhile.length; index++) {
     const { meanwhile } = best;
     const earliest = index === 0 ? from : meanwhile[index - 1]!.at;

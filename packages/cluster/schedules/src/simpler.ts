@@ -14,6 +14,8 @@ export function simplerForms(step: ScheduleStep): ScheduleStep[] {
   if (step.type !== 'fault') return rounder(step.at).map((at) => ({ ...step, at }));
   // Any change to a variation draws another run altogether.
   if (step.variation !== undefined) return [];
+  // A window of a history has been cut for its moment.
+  if (step.excerpt !== undefined) return [];
   // At a round time a step is no longer aimed, and a count of file calls would end at another call.
   const { aim, ...unaimed } = step;
   return [

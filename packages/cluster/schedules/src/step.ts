@@ -64,6 +64,19 @@ export interface FaultStep extends Timed {
   readonly forNs?: number;
   readonly aim?: Aim;
   readonly variation?: VariationName;
+  readonly excerpt?: Excerpt;
+}
+
+/** Says which rows of a long replay a fault holds. */
+export interface Excerpt {
+  /** Empty for a table that stands in the scenario. */
+  readonly file: string;
+  /** In that file. */
+  readonly offsetNs: number;
+  readonly lengthNs: number;
+  /** The search's window, counted from the beginning of the replay. */
+  readonly fromNs: number;
+  readonly untilNs: number;
 }
 
 /** Any other step of the user's, such as `lift`. All its keys are `options`. */

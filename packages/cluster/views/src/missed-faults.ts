@@ -20,6 +20,7 @@ export const MISSES = {
 } as const;
 
 export const NO_FAULT_HIT = 'no fault hit anything';
+export const NO_OUTAGE_MET = 'no traffic met an outage of the replayed history';
 
 interface Fault {
   at: SimTime;
@@ -130,7 +131,7 @@ function noteOutages(fault: Fault, { id, effect }: FaultRule): void {
 function missedOutages(name: string, { firstOutageNs, hasMetOutage, at }: Fault): CaveatGroup[] {
   if (firstOutageNs === undefined || hasMetOutage) return [];
   const first = writeDuration(Math.floor(firstOutageNs / SECOND) * SECOND);
-  const detail = `no traffic met an outage of the replayed history, whose first is at ${first}`;
+  const detail = `${NO_OUTAGE_MET}, whose first is at ${first}`;
   const remedy =
     'begin the replay with the work, and choose its part with offset and for; explore plays the roughest parts';
   return [{ kind: 'no-effect', subjects: [name], count: 1, detail, doubt: afterFault(at, remedy) }];

@@ -2,21 +2,22 @@
 // the console.
 
 import { embeddedConsole } from '@netreel/console';
-import { type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
+import { type HistorySummary, type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, stateOf } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
-import { type PlottedResult, outputOf } from '@netreel/requests';
+import { type PlottedResult, type ReplayedRun, outputOf } from '@netreel/requests';
 import { caveatSection } from './caveats.js';
+import { historyLines, playedRemark } from './history-lines.js';
 import { escaped } from './markup.js';
 import { maskedConsole } from './masked-console.js';
 import { undecidedRemark } from './outcome.js';
 import { propertySection } from './properties.js';
 import { reportPage } from './report-page.js';
-import { plotSections } from './run-plots.js';
+import { plotSections, replaySection } from './run-plots.js';
 import { type JudgedStep, STATE_CLASSES, stepJudge } from './step-classes.js';
 import { complaintsBeside, headline } from './step-text.js';
 import { timelineSvg } from './timeline-svg.js';
@@ -50,7 +51,7 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
 ${undecidedSection(undecided)}${evidenceSection(outcome)}${caveatSection(outcome.caveats)}
-${await plotSections(results, outcome)}
+${await plotSections(report)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs, judge)}</div>
 ${KEY}
@@ -72,8 +73,12 @@ function evidenceSection({ checks }: Outcome): string {
   return items && `<section><h2>What the result rests on</h2><ul class="checks">${items}</ul></section>`;
 }
 
-export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
-  const { name, findings, runs, runsPerSecond, seed, id, caveats, undecided, properties } = redaction.mask(search);
+export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction,
+  replayedRuns: readonly ReplayedRun[]): Promise<string> {
+  const { name, findings, runs, runsPerSecond, seed, id, caveats, undecided, properties, tried } =
+    redaction.mask(search);
+  const plots = await Promise.all(replayedRuns.slice(0, RUNS_MAX).map(({ check, ...run }) =>
+    replaySection(`The window that fails ${check}`, run)));
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
   const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly }) => failure({
     name: check, held: false,
@@ -87,11 +92,17 @@ export async function searchReport(paths: Paths, search: SearchRecord, redaction
   return reportPage({ kind: 'search', name,
     state: findings.length > 0 || undecided ? 'failed' : 'held',
     verdict: findings.length > 0 ? counted(findings.length, 'finding')
-      : undecided ? '? No finding, but undecided runs' : 'No run failed',
+      : undecided ? '? No finding, but undecided runs' : `No run failed${playedRemark(tried?.history)}`,
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
-  `${caveatSection(caveats)}${propertySection(properties)}<div id="console"></div><noscript><h2>Findings</h2>${
+  `${historySection(tried?.history)}${plots.join('')}${caveatSection(caveats)}${propertySection(properties)}
+<div id="console"></div><noscript><h2>Findings</h2>${
     plain.join('')}${undecidedSection(doubts)}</noscript>`,
   embedded.scripts);
+}
+
+function historySection(history: HistorySummary | undefined): string {
+  const lines = history && historyLines(history).map((line) => `<p>${escaped(line.trim())}</p>`);
+  return lines === undefined ? '' : `<section><h2>What was played</h2>${lines.join('')}</section>`;
 }
 
 /** To the millisecond: the history has the rest. */

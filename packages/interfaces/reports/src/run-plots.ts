@@ -5,7 +5,7 @@ import { type Outcome, endOfFault } from '@netreel/lab';
 import { SECOND } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { type Sample, type WorkloadSeries, writeQuantity } from '@netreel/views';
-import { type PlottedResult, type SweepRow, rowOfOutcome } from '@netreel/requests';
+import { type PlottedResult, type ReplayedRun, type SweepRow, rowOfOutcome } from '@netreel/requests';
 import { cell, htmlTable, measurementCell } from './html-table.js';
 import { escaped } from './markup.js';
 import { labelOfMeasure } from './measure-notes.js';
@@ -21,55 +21,96 @@ import {
   latencyAxis,
 } from './plot/plot.js';
 import { tailPlot } from './plot/tail.js';
+import { isReplay, stackedUnderReplays } from './replay-plots.js';
 import { csvText, seriesCsv } from './sweep/csv.js';
 import { footnotes, noteTexts } from './sweep/notes.js';
 import { measurePlots } from './sweep/plots.js';
 import { waySection } from './way-lines.js';
 
+type PlottedRun = Omit<ReplayedRun, 'check'>;
+
+const STACKED_WORKLOADS_MAX = 3;
 const PLOTTED_WORKLOADS_MAX = 20;
 const FURTHER_WORKLOADS = `Only the first ${PLOTTED_WORKLOADS_MAX} workloads have plots.`;
 
 /** The plots that the run's page has. */
-export function runPlots(unsorted: readonly PlottedResult[], outcome: Outcome): PlotSet {
+export function runPlots(run: PlottedRun): PlotSet {
+  const { results: unsorted, outcome } = run;
   const results = [...unsorted].sort((a, b) => a.index - b.index);
   const row = rowOfOutcome(outcome);
   const faults = faultBands(results, outcome);
   const workloads = results.flatMap(({ series }) => series ?? []);
+  const stack = replayStack(run);
   return {
     plots: [
+      ...stack,
       ...shadedMeasurePlots(row, faults),
-      ...workloads.slice(0, PLOTTED_WORKLOADS_MAX).flatMap((series) => workloadPlots(row, series, faults)),
+      ...workloads
+        .slice(0, PLOTTED_WORKLOADS_MAX)
+        .flatMap((series) => workloadPlots(row, series, faults))
+        .filter(isBeside(stack)),
     ],
     notes: workloads.length > PLOTTED_WORKLOADS_MAX ? [FURTHER_WORKLOADS] : [],
   };
 }
 
-const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome): Band[] =>
+const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome, all = results): Band[] =>
   results.flatMap((result): Band[] =>
     result.step.kind !== 'fault'
       ? []
       : [
           {
             from: result.startedAt / SECOND,
-            until: Math.min(endOfFault(result, results), virtualNs) / SECOND,
+            until: Math.min(endOfFault(result, all), virtualNs) / SECOND,
             label: result.step.title || describeFaults(result.step.rules),
           },
         ],
   );
 
-export async function plotSections(results: readonly PlottedResult[], outcome: Outcome): Promise<string> {
+/** The replayed histories above the latency and the failures of the first workloads; empty without a replay. */
+function replayStack({ results, outcome, lab }: PlottedRun): Plot[] {
+  const faults = faultBands(
+    results.filter((result) => !isReplay(result)),
+    outcome,
+    results,
+  );
+  const ofRequests = results
+    .flatMap(({ series }) => series ?? [])
+    .slice(0, STACKED_WORKLOADS_MAX)
+    .flatMap((series) => workloadPlots(rowOfOutcome(outcome), series, faults))
+    .filter(({ x, y }) => x.label === TIME_AXIS.label && y.unit !== '1/s');
+  return stackedUnderReplays(ofRequests, results, lab, outcome.virtualNs);
+}
+
+const isBeside =
+  (stack: readonly Plot[]) =>
+  (plot: Plot): boolean =>
+    !stack.some(({ title }) => title === plot.title);
+
+export async function replaySection(heading: string, run: PlottedRun, stack = replayStack(run)): Promise<string> {
+  return stack.length === 0 ? '' : `<section><h2>${escaped(heading)}</h2>${await figures(stack)}</section>`;
+}
+
+export async function plotSections(run: PlottedRun): Promise<string> {
+  const { results, outcome } = run;
+  const stack = replayStack(run);
   const row = rowOfOutcome(outcome);
   const faults = faultBands(results, outcome);
   const workloads = results.flatMap(({ series }) => series ?? []);
   const sections = workloads.map(async (series, place) => {
     const plots =
       place < PLOTTED_WORKLOADS_MAX
-        ? await figures(workloadPlots(row, series, faults))
+        ? await figures(workloadPlots(row, series, faults).filter(isBeside(stack)))
         : `<p class="key">${FURTHER_WORKLOADS}</p>`;
     return `<section><h2>Workload ${escaped(series.figures.name)}</h2>${workloadTable(series)}${plots}</section>`;
   });
   const ways = waySection([], outcome.ways?.map((way) => [[], way]) ?? []);
-  return [await measureSection(row, faults), ways, ...(await Promise.all(sections))].join('\n');
+  return [
+    await replaySection('Replayed history', run, stack),
+    await measureSection(row, faults),
+    ways,
+    ...(await Promise.all(sections)),
+  ].join('\n');
 }
 
 async function measureSection(row: SweepRow, faults: readonly Band[]): Promise<string> {

@@ -101,9 +101,7 @@ async function writePictures(
   { svg, html }: RunReportFiles,
   { redaction, ...run }: RunSteps & { readonly outcome: Outcome; readonly reproduce: string },
 ): Promise<void> {
-  await writePlots(context, status, svg, async () =>
-    (await import('./run-plots.js')).runPlots(run.results, run.outcome),
-  );
+  await writePlots(context, status, svg, async () => (await import('./run-plots.js')).runPlots(run));
   await writeReport(context, status, html, async () => {
     const results = [...run.results].sort((a, b) => a.index - b.index);
     return (await import('./html.js')).htmlReport(context.paths, { ...run, results }, redaction);

@@ -9,6 +9,7 @@ import type { Reports, RequestContext, SearchResult } from '@netreel/requests';
 import { caveatLines } from './caveats.js';
 import { coverageLines, triedLines } from './findings.js';
 import { functionLines } from './functions.js';
+import { historyLines, playedRemark } from './history-lines.js';
 import { undecidedRemark } from './outcome.js';
 import { propertyLines } from './properties.js';
 
@@ -21,7 +22,7 @@ export function searchConclusion(result: SearchResult): string[] {
       ? `✗ ${findings.length} found`
       : undecided.summary
         ? '✗ undecided runs fail the search'
-        : '✓ no run failed';
+        : `✓ no run failed${playedRemark(search.tried.history)}`;
   const lines = [
     ...(functions ? functionLines(functions) : []),
     ...evidenceLines(search),
@@ -43,6 +44,7 @@ function evidenceLines(search: Search): string[] {
   return [
     ...coverageLines(search.coverage, search.properties),
     ...triedLines(search.tried),
+    ...(search.tried.history ? historyLines(search.tried.history) : []),
     ...search.lateLines().map((line) => `! ${line}`),
     ...[...search.unjudged].map(
       ([check, runs]) => `! ${check}: in ${counted(runs, 'run')} it was judged only without the variations`,
@@ -92,10 +94,10 @@ export function searchReports({ paths }: RequestContext, html: string | undefine
     prepare() {
       if (html !== undefined) mustBeWritable(html);
     },
-    async write({ id, redaction }) {
+    async write({ id, redaction, replayedRuns }) {
       if (html === undefined) return;
       const { searchReport } = await import('./html.js');
-      writeUserFile(html, await searchReport(paths, readSearch(paths.home, id!)!, redaction));
+      writeUserFile(html, await searchReport(paths, readSearch(paths.home, id!)!, redaction, replayedRuns));
     },
   };
 }

@@ -104,6 +104,7 @@ export { scheduleStepOf } from './schedule-step.js';
 export { describeHistory, writeDate, writeLength } from './history/describe.js';
 export { type OtherHistories, historiesOf, historyLookup, isInline, readHistoryFile } from './history/read.js';
 export { kindOfEnd } from './faults/ends.js';
+export { excerptFault, withoutLeftOut } from './history/excerpt.js';
 export { windowOf } from './history/window.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';
 export { TableError } from './links/table.js';

@@ -6,7 +6,7 @@ import { RandomStream } from '@netreel/sim';
 import type { ProbeOrders } from '@netreel/trials';
 import type { Outcome, Proposal } from '../series.js';
 import { OPENING_MIXES } from './calm.js';
-import { STAND_INS, STRATEGIES, type Shares, type StrategyName, hasRaces, sharesOf } from './shares.js';
+import { STAND_INS, STRATEGIES, type Shares, type StrategyName, hasRaces, sharesOf, withHistory } from './shares.js';
 import type { Setting } from './strategy.js';
 
 interface Dealt {
@@ -39,7 +39,9 @@ export class Rota {
   }
 
   learn(outcome: Outcome): void {
-    for (const { strategy } of this.strategies) strategy.learn?.(outcome);
+    // A changed copy of a window would be a past that never was.
+    const isWindow = outcome.schedules[0]!.strategy === 'history';
+    for (const { name, strategy } of this.strategies) if (!isWindow || name === 'history') strategy.learn?.(outcome);
   }
 
   /** Deals the seeds `from` to `until - 1`. `isSeries`: several schedules share a lab. */
@@ -47,7 +49,7 @@ export class Rota {
     const planners = new Map(this.strategies.map(({ name, strategy }) => [name, strategy.planner(setting)]));
     const branchers = new Map(this.strategies.map(({ name, strategy }) => [name, strategy.brancher?.(setting)]));
     const earlier = new Map(this.turns);
-    const dealt = Array.from({ length: until - from }, () => this.next(setting.budget, isSeries, earlier));
+    const dealt = Array.from({ length: until - from }, () => this.next(setting, isSeries, earlier));
     return (seed, isFirst) => {
       const { shares, name, ...numbers } = dealt[seed - from]!;
       const turn = { seed, isFirst, ...numbers };
@@ -66,11 +68,11 @@ export class Rota {
   }
 
   /** `earlier` has the turns of the generations before. */
-  private next(budget: Budget, isSeries: boolean, earlier: ReadonlyMap<StrategyName, number>): Dealt {
+  private next({ budget, windows }: Setting, isSeries: boolean, earlier: ReadonlyMap<StrategyName, number>): Dealt {
     const run = this.runs++;
     const shares = this.chosen
       ? Object.fromEntries(this.chosen.map((name) => [name, 1]))
-      : sharesOf(budget, run, isSeries);
+      : withHistory(sharesOf(budget, run, isSeries), windows !== undefined);
     const name = run < this.openingRunsOf(budget) ? 'calm' : this.mostOwed(shares);
     const number = this.turns.get(name) ?? 0;
     this.turns.set(name, number + 1);

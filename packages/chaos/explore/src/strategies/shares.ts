@@ -5,6 +5,7 @@ import { aimed, unsynced } from './aimed.js';
 import { calm } from './calm.js';
 import { chase } from './chase.js';
 import { crashPoints } from './crash-points.js';
+import { history } from './history.js';
 import { long } from './long.js';
 import { mutated } from './mutated.js';
 import { random } from './random.js';
@@ -20,6 +21,7 @@ export const STRATEGIES = {
   'set-ups': setUps,
   mutated,
   random,
+  history,
 };
 
 export type StrategyName = keyof typeof STRATEGIES;
@@ -58,6 +60,10 @@ export const EARLY_RUNS = 32;
 /** Real programs have races, which need no fault. */
 export const hasRaces = ({ application }: Budget): boolean =>
   application?.hasRealPrograms === true && application.variations !== undefined;
+
+/** Beside other faults, a long replay gets half of the runs. */
+export const withHistory = (shares: Shares, hasWindows: boolean): Shares =>
+  hasWindows ? { history: Object.values(shares).reduce((sum, share) => sum + share, 0), ...shares } : shares;
 
 /** `run` counts from 0. */
 export function sharesOf(budget: Budget, run: number, isSeries: boolean): Shares {

@@ -5,7 +5,7 @@ import type { ProbeOrders } from '@netreel/trials';
 import type { Branching, Outcome, Series } from '../series.js';
 
 /** What a generation's schedules have in common. */
-export type Setting = Pick<Series, 'budget' | 'interleaving'>;
+export type Setting = Pick<Series, 'budget' | 'interleaving'> & Partial<Pick<Series, 'windows'>>;
 
 export interface Turn {
   readonly seed: number;

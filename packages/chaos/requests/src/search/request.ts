@@ -10,6 +10,7 @@ import {
   type StrategyName,
   type UndecidedGroup,
 } from '@netreel/explore';
+import type { Outcome } from '@netreel/lab';
 import type { ScenarioSource } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
@@ -18,6 +19,7 @@ import type { WorkerPool } from '@netreel/trials';
 import type { Reports } from '../context.js';
 import type { OnOptions } from '../remote/submit.js';
 import type { LabChoices } from '../run/request.js';
+import type { RunSteps } from '../run/step-results.js';
 import type { CoverageResult } from './coverage.js';
 
 export interface SearchRequest extends LabChoices, OnOptions {
@@ -73,6 +75,12 @@ export interface SearchObserver {
   ended?(result: SearchResult): void;
 }
 
+/** The recorded run of a finding that plays a window of a history. It is masked. */
+export interface ReplayedRun extends Pick<RunSteps, 'lab' | 'results'> {
+  readonly check: string;
+  readonly outcome: Outcome;
+}
+
 /** It is not masked yet. */
 export interface SearchResult {
   /** The exit status. */
@@ -83,6 +91,7 @@ export interface SearchResult {
   readonly id: string | undefined;
   /** In the order of the search's findings; empty for a function. */
   readonly records: readonly FindingRecord[];
+  readonly replayedRuns: readonly ReplayedRun[];
   /** `file` is the scenario of a group's first run. */
   readonly undecided: readonly (UndecidedGroup & { readonly file?: string })[];
   /** The requested strategies that made no run. */

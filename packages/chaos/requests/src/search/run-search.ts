@@ -2,12 +2,27 @@
 
 import { relative } from 'node:path';
 import { EXIT } from '@netreel/errors';
-import { type Finding, type FunctionCoverage, Search, SearchLog, withRecordedRun } from '@netreel/explore';
+import {
+  type Finding,
+  type FunctionCoverage,
+  type RecordedRunObserver,
+  Search,
+  SearchLog,
+  isExcerpt,
+  withRecordedRun,
+} from '@netreel/explore';
 import type { WorkerPool } from '@netreel/trials';
 import type { RequestContext } from '../context.js';
+import { plottedResult } from '../run/step-results.js';
 import { concludeCoverage, startCoverage } from './coverage.js';
 import { Pace } from './pace.js';
-import { type SearchObserver, type SearchRequest, type SearchResult, strategiesOf } from './request.js';
+import {
+  type ReplayedRun,
+  type SearchObserver,
+  type SearchRequest,
+  type SearchResult,
+  strategiesOf,
+} from './request.js';
 import { type Subject, subjectOf } from './subject.js';
 
 export async function runSearch(
@@ -39,6 +54,7 @@ export async function runSearch(
 
 class RunningSearch {
   private readonly pace = new Pace();
+  private readonly replayedRuns: ReplayedRun[] = [];
   private readonly search: Search;
   private readonly log: SearchLog | undefined;
 
@@ -101,6 +117,7 @@ class RunningSearch {
       redaction,
       id: log?.id,
       records: log?.findings ?? [],
+      replayedRuns: this.replayedRuns,
       undecided: (summary?.groups ?? []).map((group, place) => ({
         ...group,
         ...(stored && { file: relative(process.cwd(), stored.writer.writeUndecided(group, trials[place]!)) }),
@@ -117,7 +134,13 @@ class RunningSearch {
     const { stored, redaction } = this.subject;
     this.observer.recording?.();
     const written = stored?.writer.write(finding);
-    const record = written && this.request.record !== false ? await withRecordedRun(this.context, written) : written;
+    const keepRun: RecordedRunObserver = (lab, results, outcome) => {
+      if (!finding.trial.meanwhile.some(isExcerpt)) return;
+      const plotted = results.map((result) => plottedResult(result, redaction));
+      this.replayedRuns.push({ lab, results: plotted, ...redaction.mask({ check: finding.failure.check, outcome }) });
+    };
+    const record =
+      written && this.request.record !== false ? await withRecordedRun(this.context, written, keepRun) : written;
     if (record !== undefined) this.log?.add(record);
     await this.observer.found(redaction.mask(finding, ['causes']), record, finding);
     this.pace.rest();

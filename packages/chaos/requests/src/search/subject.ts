@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { FindingWriter, SearchedScenario } from '@netreel/explore';
+import { FindingWriter, SearchedScenario, splitLongReplays } from '@netreel/explore';
 import { buildKey } from '@netreel/lab';
 import {
   ScenarioText,
@@ -55,7 +55,8 @@ function fileSubject(context: RequestContext, file: string, request: SearchReque
   [...unusedEntries(scenario), ...ignoredExperiment(source)].forEach(context.notice);
   const redaction = new ReportRedaction(scenario);
   mustKeepSecrets(redaction, request);
-  const written = new SearchedScenario(source, lab);
+  const split = splitLongReplays(source, scenario);
+  const written = new SearchedScenario(split.source, lab, split.replays);
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   // Earlier reports may not hold: a name may stand for another image, an own check may read files, CPU time varies.
   const key = hasRealImages(lab.images) || uncachedCheckOf(scenario) || lab.computing ? randomUUID() : buildKey();

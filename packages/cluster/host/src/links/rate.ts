@@ -28,6 +28,19 @@ export function meanOf(series: Rate | undefined): number {
   return Math.round((integralsOf(series).at(-1)! * SECOND) / series.periodNs);
 }
 
+/** Slots become the mean rate of each `binNs`. */
+export function rateSteps(rate: StepSeries | DeliverySlots, binNs: number): StepSeries {
+  if ('values' in rate) return rate;
+  const periodNs = rate.slotsMs.at(-1)! * MILLISECOND;
+  const timesNs = Array.from({ length: Math.ceil(periodNs / binNs) }, (_, bin) => bin * binNs);
+  const slotsBefore = (ns: number): number => countBelow(rate.slotsMs, ns / MILLISECOND);
+  const values = timesNs.map((fromNs) => {
+    const bits = (slotsBefore(fromNs + binNs) - slotsBefore(fromNs)) * SLOT_BYTES * 8;
+    return Math.round((bits * SECOND) / Math.min(binNs, periodNs - fromNs));
+  });
+  return { timesNs, values, periodNs };
+}
+
 /** Whether the rate is 0, or the slots before and after lie more than a second apart. */
 export function isStalled(rate: Rate | undefined, at: SimTime): boolean {
   if (typeof rate !== 'object') return false;

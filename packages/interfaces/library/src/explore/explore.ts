@@ -132,12 +132,13 @@ function concluded(result: SearchResult, findings: readonly Finding[], notes: re
   // A test that passes prints nothing, and would hide what the pass does not show.
   if (lines.some((line) => line.startsWith('!'))) warn(conclusion);
   const { sometimes } = search.coverage;
-  const { faults, strategies, spoiltSetUps } = search.tried;
+  const { faults, strategies, spoiltSetUps, history } = search.tried;
   const rest = redaction.mask({
     notes: [...notes, ...search.lateLines()],
     caveats: search.caveats,
     neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]),
     ...(functions && { functions }),
+    ...(history && { history }),
   });
   return { runs: search.runs, conclusion, faults, strategies, spoiltSetUps, undecided, properties, ...rest };
 }

@@ -62,6 +62,8 @@ export interface ExploreOutcome {
   readonly strategies: Readonly<Record<string, { readonly runs: number }>>;
   /** The runs that were not judged, since their set-up failed or lasted into the faults. */
   readonly spoiltSetUps: number;
+  /** For a replay that is longer than the work. The pass says nothing about its rest. */
+  readonly history?: PlayedHistory;
   /** With `coverage`. `neverRan` is the file that lists the functions which never ran. */
   readonly functions?: {
     readonly files: readonly { readonly file: string; readonly ran: number; readonly functions: number }[];
@@ -77,6 +79,35 @@ export interface ExploreOutcome {
   readonly caveats: NonNullable<ScenarioOutcome['caveats']>;
   /** Always empty, since an undecided run fails the search. */
   readonly undecided: readonly UndecidedRuns[];
+}
+
+/** What a search has played of a long replay. */
+export interface PlayedHistory {
+  readonly files: readonly string[];
+  readonly lengthNs: number;
+  readonly playedNs: number;
+  /** From 0 to 1. */
+  readonly share: number;
+  /** The length of the longest window. */
+  readonly windowNs: number;
+  /** The runs whose window met the work. */
+  readonly windows: number;
+  /** The runs whose window, or all of whose outages, met no traffic. They count as not played. */
+  readonly missedWindows: number;
+  readonly played: WorstOfHistory;
+  readonly rest: WorstOfHistory;
+}
+
+/** The worst figures of a part of a history. One that it does not record is absent. */
+export interface WorstOfHistory {
+  readonly roundTripNs?: number;
+  readonly delayNs?: number;
+  /** The share of packets lost in the time of one window, from 0 to 1. */
+  readonly loss?: number;
+  readonly bitsPerSecond?: number;
+  /** An outage or a downtime counts as played only if one window had all of it. */
+  readonly outageNs?: number;
+  readonly downtimeNs?: number;
 }
 
 /** What the runs of a search have shown of one assertion. */

@@ -11,6 +11,9 @@ const DARK_RULES = Object.entries(DARK_COLOURS).flatMap(([light, dark]) =>
 export const FIGURE_STYLE = `
 .plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 480px), 1fr)); gap: 16px;
   margin: 16px 0; }
+.plots.stacked { grid-template-columns: minmax(0, 760px); gap: 4px; }
+.plots.stacked figure { position: relative; }
+.plots.stacked .save { position: absolute; top: 10px; right: 0; }
 .plots figure { display: grid; align-content: space-between; margin: 0; background: var(--panel);
   border: 1px solid var(--line); border-radius: 8px; overflow: hidden; break-inside: avoid; }
 .plots svg { display: block; width: 100%; height: auto; }
@@ -58,5 +61,5 @@ export async function figures(plots: readonly Plot[]): Promise<string> {
     return `<figure aria-label="${escaped(plot.title)}">${plotSvg(plot)}
 <div class="save">${csv ?? ''}<button value="${file}.svg">Save SVG</button></div></figure>`;
   });
-  return `<div class="plots">${drawn.join('\n')}</div>`;
+  return `<div class="plots${plots[0]!.isStacked ? ' stacked' : ''}">${drawn.join('\n')}</div>`;
 }

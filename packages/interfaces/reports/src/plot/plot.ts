@@ -10,6 +10,10 @@ export interface Plot {
   readonly lines: readonly Line[];
   /** Shaded spans of the x axis. */
   readonly faults?: readonly Band[];
+  /** Spans that are shaded as failures, without numbers. */
+  readonly outages?: readonly Band[];
+  /** It is low, and stands above or below its neighbours, whose x axis it shares. */
+  readonly isStacked?: boolean;
   /** The legend's entry for the bands of the lines. */
   readonly bandName?: string;
   /** Footnotes. */

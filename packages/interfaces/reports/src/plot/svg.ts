@@ -11,9 +11,10 @@ import { FONT, plain, shortened, textWidth, wrapped } from './text.js';
 const WIDTH = 660;
 const MARGIN = 16;
 const INNER_WIDTH = WIDTH - 2 * MARGIN;
-/** From the top of the grid to the legend. */
-const BODY_HEIGHT = 270;
+/** From the bottom of the grid to the legend. */
+const AXIS_HEIGHT = 56;
 const GRID_HEIGHT = 214;
+const STACKED_GRID_HEIGHT = 90;
 const LEGEND_ROW = 20;
 const LEGEND_ICON = 40;
 const TEXT_ROW = 15;
@@ -21,12 +22,13 @@ const FAULT_LABEL_ROWS = 8;
 const NOTE_ROWS_MAX = 5;
 
 export function plotSvg(plot: Plot): string {
-  const { y, faults = [] } = plot;
+  const { y, faults = [], outages = [] } = plot;
+  const gridHeight = plot.isStacked ? STACKED_GRID_HEIGHT : GRID_HEIGHT;
   const { lines, axis: x } = dodged(plot.lines, plot.x);
   const arrows = arrowLevels(lines, y);
   const head = textRows(headOf(plot), 14);
   const top = head.bottom + 22;
-  const legend = legendOf(plot, top + BODY_HEIGHT);
+  const legend = legendOf(plot, top + gridHeight + AXIS_HEIGHT);
   const foot = textRows(footOf(plot), legend.bottom);
   const height = foot.bottom + 8;
   const xs = plot.lines.flatMap(({ points }) => points.map(([value]) => value));
@@ -43,17 +45,18 @@ export function plotSvg(plot: Plot): string {
       textStyle: { fontFamily: FONT },
       title: [...head.titles, ...foot.titles],
       legend: legend.entries,
-      grid: { left: 76, right: 36, top, height: GRID_HEIGHT },
+      grid: { left: 76, right: 36, top, height: gridHeight },
       xAxis: { ...axisOption(x, xs, INNER_WIDTH - 100), scale: true, nameGap: 30 },
       // The hidden second axis places the crosses of missing values.
       yAxis: [
-        { ...axisOption(y, ys, GRID_HEIGHT + 36), nameGap: 42 },
+        { ...axisOption(y, ys, gridHeight + 36), nameGap: 42, ...(plot.isStacked && { splitNumber: 2 }) },
         { show: false, min: 0, max: 1 },
       ],
       series: [
         ...lines.flatMap((line, place) => lineSeries(line, `line ${place}`, styles[place]!, arrows)),
         { name: 'band', color: MUTED },
         faultSeries(faults),
+        ...(outages.length > 0 ? [outageSeries(outages)] : []),
       ].map((series) => ({ ...series, type: 'line', silent: true, emphasis: { disabled: true } })),
     });
     return chart.renderToSVGString();
@@ -199,6 +202,14 @@ function faultSeries(faults: readonly Band[]): LineSeriesOption {
     },
   };
 }
+
+const outageSeries = (outages: readonly Band[]): LineSeriesOption => ({
+  markArea: {
+    silent: true,
+    itemStyle: { color: FAILURE, opacity: 0.15 },
+    data: outages.map(({ from, until }) => [{ xAxis: from }, { xAxis: until }]),
+  },
+});
 
 /** Faults with the same span share the label of the first. */
 function faultNumbers(faults: readonly Band[], place: number): string {

@@ -8,7 +8,7 @@ import { choices, didYouMean } from '../similar.js';
 /** As a value of `map`: the name is left out. */
 export const LEFT_OUT = 'none';
 /** As a key of `map`: all names that it does not list, except those of the lab's hosts and sites. */
-const OTHERS = 'others';
+export const OTHERS = 'others';
 
 export interface NameOptions {
   readonly map?: Readonly<Record<string, string>> | undefined;
@@ -76,7 +76,7 @@ export function placed(history: NetworkHistory, options: NameOptions, known: Kno
 }
 
 /** `from` and `to` give the ends of the only path, or those that the history does not name. */
-function idleEnd({ paths, downtimes }: NetworkHistory, options: NameOptions): 'from' | 'to' | undefined {
+export function idleEnd({ paths, downtimes }: NetworkHistory, options: NameOptions): 'from' | 'to' | undefined {
   const places = (end: 'from' | 'to'): boolean =>
     paths.length === 1
     || paths.some((path) => path[end] === '')

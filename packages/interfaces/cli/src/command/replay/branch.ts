@@ -22,7 +22,6 @@ export function branchPrinter(
     },
     result: (result) => steps.result(result),
     outputs: () => steps.outputs(),
-    ended: (outcome) =>
-      (json === true ? context.err : context.out)(`${steps.summary(outcome).join('\n')}\n`),
+    ended: (outcome) => (json === true ? context.err : context.out)(`${steps.summary(outcome).join('\n')}\n`),
   };
 }

@@ -1,0 +1,19 @@
+// As shop.js, but it gives an answer only to the question that the answer names.
+const socket = require('node:dgram').createSocket('udp4');
+const waiting = new Map();
+
+function reply(item, text) {
+  waiting.get(item)?.end(text);
+  waiting.delete(item);
+}
+
+socket.on('message', (answer) => reply(String(answer).split(':')[0], answer));
+
+require('node:http')
+  .createServer((request, response) => {
+    const item = request.url.slice(1);
+    waiting.set(item, response);
+    socket.send(item, 7000, process.env.PRICES);
+    setTimeout(() => reply(item, `${item}: no price now`), 400);
+  })
+  .listen(80);

@@ -1,0 +1,21 @@
+# A shop and its price service, with six hours of a network between them. The history is synthetic.
+name: prices
+hosts: 2
+share: .
+vars: { shop: shop.js }
+behaviour: fixed
+steps:
+  - host2: docker run -d --name prices -p 7000:7000/udp -v /replay:/app node:20 node /app/prices.js
+  - host1: docker run -d --name shop -p 80:80 -e PRICES=192.168.65.12 -v /replay:/app node:20 node /app/${shop}
+  - wait: 2s
+  - fault: { replay: synthetic.csv, from: host1, to: host2 }
+  - workload:
+      name: visitors
+      from: router
+      to: http://host1/
+      rate: 2/s
+      for: 60s
+      requests: [{ http: GET /$id, ok: "$id:" }] # "no price now" is allowed, and another item's price is not
+  - wait: 60s
+availability:
+  - { of: visitors, atLeast: 100% }
