@@ -106,5 +106,6 @@ export { type OtherHistories, historiesOf, historyLookup, isInline, readHistoryF
 export { kindOfEnd } from './faults/ends.js';
 export { excerptFault, withoutLeftOut } from './history/excerpt.js';
 export { windowOf } from './history/window.js';
+export { packetsOf } from './history/readers/capture/file.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';
 export { TableError } from './links/table.js';
