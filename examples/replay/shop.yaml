@@ -1,12 +1,13 @@
 # A shop and its price service, with six hours of a network between them. The history is synthetic.
 name: prices
-hosts: 2
+hosts: { host1: { address: 10.1.0.10/24 }, host2: { address: 10.2.0.10/24 } }
+underlay: { links: [{ between: [host1, host2], latency: 1ms }] }
 share: .
 vars: { shop: shop.js }
 behaviour: fixed
 steps:
   - host2: docker run -d --name prices -p 7000:7000/udp -v /replay:/app node:20 node /app/prices.js
-  - host1: docker run -d --name shop -p 80:80 -e PRICES=192.168.65.12 -v /replay:/app node:20 node /app/${shop}
+  - host1: docker run -d --name shop -p 80:80 -e PRICES=10.2.0.10 -v /replay:/app node:20 node /app/${shop}
   - wait: 2s
   - fault: { replay: synthetic.csv, from: host1, to: host2 }
   - workload:

@@ -26,6 +26,7 @@ const STRATEGY_TEXTS: Record<StrategyName, string> = {
   'set-ups': 'The set-up with other random numbers, first without faults and then with random ones',
   'mutated': 'A changed copy of a schedule that reached a rare state of Docker',
   'random': 'Random faults and operations',
+  'history': 'One window of [a replay that is longer than the work](#long-replays), the roughest first',
 };
 
 const SEARCH_KINDS: Record<keyof typeof SHARES, string> = {
@@ -58,12 +59,14 @@ const VARIATION_TEXTS: Record<VariationName | 'aimed-crashes', [effect: string, 
 };
 
 const NAMES = Object.keys(STRATEGIES) as StrategyName[];
+/** The share of `history` depends on the scenario, and not on the kind of search. */
+const SHARING = NAMES.filter((name) => name !== 'history');
 
 function shareRows(): string[][] {
   return Object.entries(SEARCH_KINDS).map(([kind, text]) => {
     const shares: Shares = SHARES[kind as keyof typeof SHARES];
     const sum = Object.values(shares).reduce((total, share) => total + share, 0);
-    return [text, ...NAMES.map((name) => (shares[name] ? `${Math.round((100 * shares[name]) / sum)} %` : '-'))];
+    return [text, ...SHARING.map((name) => (shares[name] ? `${Math.round((100 * shares[name]) / sum)} %` : '-'))];
   });
 }
 
@@ -80,7 +83,7 @@ export function searchReference(): string {
       + `${STAND_INS.map(code).join(', ')}.\n`
       + `A search of real images begins with ${OPENING_MIXES.length} runs of \`calm\`. `
       + 'The shares of the turns depend on what is searched:',
-    table(['Search', ...NAMES.map(code)], shareRows()),
+    table(['Search', ...SHARING.map(code)], shareRows()),
     '## Variations',
     'Each variation is on by default, and `explore: { KEY: false }` turns it off.\n'
       + '[Runs with variations](#runs-with-variations) says what they hit, and how such runs are judged.',

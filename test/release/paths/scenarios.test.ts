@@ -2,6 +2,6 @@
 
 import { describePaths, scenariosIn } from '../../full/examples/paths.js';
 
-const FOLDERS = ['examples/shop', 'scenarios/explore', 'scenarios/failures', 'scenarios/gallery'];
+const FOLDERS = ['examples/replay', 'examples/shop', 'scenarios/explore', 'scenarios/failures', 'scenarios/gallery'];
 
 describePaths(['tour.yaml', ...FOLDERS.flatMap(scenariosIn)]);

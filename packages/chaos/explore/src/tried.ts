@@ -5,7 +5,7 @@ import type { UndecidedCheck, TrialResult } from '@netreel/trials';
 import { type CaveatGroup, NO_OUTAGE_MET } from '@netreel/views';
 import { type CrashPointSummary, CrashTally } from './crash-tally.js';
 import { type HistorySummary, historySummary } from './history/played.js';
-import { type Window, type Windows, windowIn } from './history/windows.js';
+import { type Window, type Windows, isExcerpt, windowIn } from './history/windows.js';
 import type { Outcome, Schedule } from './series.js';
 import { hasSpoiltSetUp } from './spoilt-set-up.js';
 
@@ -43,6 +43,7 @@ export class Tried {
   private readonly suspects = new Map<number, StrategyCount>();
   private readonly played: Window[] = [];
   private missedWindows = 0;
+  private hasMetOutage = false;
   private history: HistorySummary | undefined;
   private first: { readonly trial: Trial; readonly likeness: string } | undefined;
   private runs = 0;
@@ -67,7 +68,7 @@ export class Tried {
     const isSpoilt = hasSpoiltSetUp(trial, verdict);
     const met = isSpoilt ? [] : metStepsOf(trial, verdict);
     if (isSpoilt) this.spoiltSetUps += schedules.length;
-    if (windowIn(trial.meanwhile) !== undefined) this.countWindow(windowIn(met), verdict);
+    if (windowIn(trial.meanwhile) !== undefined) this.countWindow(met, verdict);
     const inBranches = branches.flatMap((branch) => this.countBranch(branch));
     schedules.forEach((schedule, place) => {
       const count = this.countStrategy(schedule, verdict, schedules.length);
@@ -106,10 +107,14 @@ export class Tried {
     return words && { check: { check: 'the search', ...words }, trial: this.first.trial };
   }
 
-  /** `met` is undefined if the run's window met nothing. */
-  private countWindow(met: Window | undefined, { caveats = [], undecided }: TrialResult): void {
-    if (met === undefined || caveats.some(isMissedOutage)) this.missedWindows++;
-    else if (undecided === undefined) this.played.push(met);
+  private countWindow(met: readonly ScheduleStep[], { caveats = [], undecided }: TrialResult): void {
+    const window = windowIn(met);
+    if (window === undefined || caveats.some(isMissedOutage)) {
+      this.missedWindows++;
+      return;
+    }
+    this.hasMetOutage ||= met.some((step) => isExcerpt(step) && step.excerpt!.hasOutage);
+    if (undecided === undefined) this.played.push(window);
   }
 
   /** Returns the steps that met something. */
@@ -151,9 +156,9 @@ const HIT_NOTHING = {
   remedy: 'let explore.between lie in the time of the work, and let explore.kinds and explore.targets fit what runs',
 };
 
-const PLAYED_NOTHING = {
-  detail: 'it played nothing of the history',
-  reason: 'no window met the traffic of the work',
+const MISSED_WORK = {
+  detail: 'the history missed the work',
+  reason: 'no traffic met an outage of any window',
   remedy: "let the replay's from, to and map name the hosts or containers between which the work goes on",
 };
 

@@ -74,6 +74,8 @@ export interface Excerpt {
   /** In that file. */
   readonly offsetNs: number;
   readonly lengthNs: number;
+  /** A downtime is an outage too. */
+  readonly hasOutage: boolean;
   /** The search's window, counted from the beginning of the replay. */
   readonly fromNs: number;
   readonly untilNs: number;

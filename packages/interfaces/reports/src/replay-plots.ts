@@ -43,7 +43,7 @@ interface Gap extends Band {
   readonly lengthNs: number;
 }
 
-export const isReplay = ({ step }: StepResult): boolean =>
+const isReplay = ({ step }: StepResult): boolean =>
   step.kind === 'fault' && step.rules.some(({ effect }) => effect.kind.startsWith('replay'));
 
 /** The plots of the histories and then `below`, all with one time axis and the same shades. Empty without a replay. */
@@ -79,7 +79,13 @@ export function stackedUnderReplays(
   ];
   const subtitle = [...new Set(all.map(originOf))].join('; ');
   return [...plots.map((plot, place) => ({ ...plot, ...(place === 0 && { subtitle, notes }) })), ...below].map(
-    (plot) => ({ ...plot, x, outages: gaps.slice(0, SHADED_MAX), isStacked: true }),
+    (plot) => ({
+      ...plot,
+      x, // A fault that lasts throughout, as most replays do, would only tint the plot.
+      faults: (plot.faults ?? []).filter(({ from, until }) => until - from < x.range![1] - x.range![0] - 2),
+      outages: gaps.slice(0, SHADED_MAX),
+      isStacked: true,
+    }),
   );
 }
 
@@ -144,7 +150,7 @@ function pathPlots(paths: readonly PlayedPath[]): Omit<Plot, 'x'>[] {
     });
     return lines.length === 0 ? [] : [{ title: `history: ${y.label}`, y, lines }];
   };
-  return [
+  const plots = [
     ...plotOf({ label: 'round trip', unit: 's' }, SECOND, ({ series }) => series.isRoundTrip && series.delayNs),
     ...plotOf({ label: 'delay', unit: 's' }, SECOND, ({ series }) => !series.isRoundTrip && series.delayNs),
     ...plotOf({ label: 'loss', unit: '%' }, 10_000, ({ series }) => series.lossPpm),
@@ -155,6 +161,8 @@ function pathPlots(paths: readonly PlayedPath[]): Omit<Plot, 'x'>[] {
         bitsPerSecond && rateSteps(bitsPerSecond, Math.max(playedNs / RATE_BINS, 100 * MILLISECOND)),
     ),
   ];
+  const telling = plots.filter(({ lines }) => lines.some(({ points }) => points.some(([, value]) => value !== 0)));
+  return telling.length > 0 ? telling : plots.slice(0, 1);
 }
 
 function pointsOf({ timesNs, values }: StepSeries, { at, playedNs }: Played, unit: number): readonly Point[] {

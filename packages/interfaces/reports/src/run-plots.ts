@@ -21,7 +21,7 @@ import {
   latencyAxis,
 } from './plot/plot.js';
 import { tailPlot } from './plot/tail.js';
-import { isReplay, stackedUnderReplays } from './replay-plots.js';
+import { stackedUnderReplays } from './replay-plots.js';
 import { csvText, seriesCsv } from './sweep/csv.js';
 import { footnotes, noteTexts } from './sweep/notes.js';
 import { measurePlots } from './sweep/plots.js';
@@ -54,14 +54,14 @@ export function runPlots(run: PlottedRun): PlotSet {
   };
 }
 
-const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome, all = results): Band[] =>
+const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome): Band[] =>
   results.flatMap((result): Band[] =>
     result.step.kind !== 'fault'
       ? []
       : [
           {
             from: result.startedAt / SECOND,
-            until: Math.min(endOfFault(result, all), virtualNs) / SECOND,
+            until: Math.min(endOfFault(result, results), virtualNs) / SECOND,
             label: result.step.title || describeFaults(result.step.rules),
           },
         ],
@@ -69,11 +69,7 @@ const faultBands = (results: readonly PlottedResult[], { virtualNs }: Outcome, a
 
 /** The replayed histories above the latency and the failures of the first workloads; empty without a replay. */
 function replayStack({ results, outcome, lab }: PlottedRun): Plot[] {
-  const faults = faultBands(
-    results.filter((result) => !isReplay(result)),
-    outcome,
-    results,
-  );
+  const faults = faultBands(results, outcome);
   const ofRequests = results
     .flatMap(({ series }) => series ?? [])
     .slice(0, STACKED_WORKLOADS_MAX)

@@ -38,12 +38,11 @@ export class Episodes {
     const signals = signalsOf(history, binNs);
     const total = new Float32Array(Math.ceil(history.lengthNs / binNs));
     for (const signal of signals) for (let bin = 0; bin < total.length; bin++) total[bin]! += signal[bin]!;
-    const starts = centresOf(total, lengths).map((centre) => Math.max(0, centre - (width >> 1)));
-    const profiles = profilesOf(signals, starts, lengths);
-    this.waiting = starts
-      .map((start, place): Episode => {
-        const [from, until] = coreOf(total.subarray(start, start + width));
-        const core = { fromNs: (start + from) * binNs, untilNs: Math.min((start + until) * binNs, history.lengthNs) };
+    const stretches = stretchesOf(total, centresOf(total, lengths), width);
+    const profiles = profilesOf(signals, stretches, lengths);
+    this.waiting = stretches
+      .map(({ core: [from, until] }, place): Episode => {
+        const core = { fromNs: from * binNs, untilNs: Math.min(until * binNs, history.lengthNs) };
         const profile = profiles[place]!;
         const roughness = profile.reduce((sum, value) => sum + value, 0) / lengths.length;
         return { core, profile, roughness, isExtreme: false, distance: Infinity, compared: 0 };
@@ -99,7 +98,7 @@ export function sumsOf(signal: Float32Array): Float64Array {
   return sums;
 }
 
-/** The roughest bin of each half window, unless a rougher one of those lies within half a window. */
+/** The roughest bin of each half window, unless a rougher one of those lies within half a window. Roughest first. */
 function centresOf(total: Float32Array, lengths: readonly number[]): number[] {
   const sums = sumsOf(total);
   const scores = new Float32Array(total.length);
@@ -125,12 +124,32 @@ function centresOf(total: Float32Array, lengths: readonly number[]): number[] {
     });
 }
 
-function profilesOf(signals: readonly Float32Array[], starts: readonly number[], lengths: readonly number[]) {
-  const profiles = starts.map(() => new Float32Array(signals.length * lengths.length));
+interface Stretch {
+  readonly start: number;
+  readonly end: number;
+  readonly core: readonly [from: number, until: number];
+}
+
+/** Each ends at the cores of rougher ones, since the edge of a long outage would look like a short outage. */
+function stretchesOf(total: Float32Array, centres: readonly number[], width: number): Stretch[] {
+  const isCore = new Uint8Array(total.length);
+  return centres.flatMap((centre): Stretch[] => {
+    if (isCore[centre] === 1) return [];
+    const first = Math.max(0, centre - (width >> 1));
+    let [start, end] = [centre, centre];
+    while (start > first && isCore[start - 1] === 0) start--;
+    while (end < first + width && isCore[end] === 0) end++;
+    const [from, until] = coreOf(total.subarray(start, end));
+    isCore.fill(1, start + from, start + until);
+    return [{ start, end, core: [start + from, start + until] }];
+  });
+}
+
+function profilesOf(signals: readonly Float32Array[], stretches: readonly Stretch[], lengths: readonly number[]) {
+  const profiles = stretches.map(() => new Float32Array(signals.length * lengths.length));
   signals.forEach((signal, lane) => {
     const sums = sumsOf(signal);
-    starts.forEach((start, place) => {
-      const end = Math.min(start + lengths.at(-1)!, signal.length);
+    stretches.forEach(({ start, end }, place) => {
       if (sums[end] === sums[start]) return;
       lengths.forEach((length, scale) => {
         let most = sums[Math.min(start + length, end)]! - sums[start]!;

@@ -1,6 +1,6 @@
 // The windows that a search plays of its long replays: their order, their phases in the work, and their steps.
 
-import type { TimeSpan } from '@netreel/host';
+import { type TimeSpan, outagesOf } from '@netreel/host';
 import { scheduleStepOf, windowOf, writeDate, writeLength } from '@netreel/scenario';
 import { type FaultStep, type ScheduleStep, isFault } from '@netreel/schedules';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
@@ -88,7 +88,9 @@ export class Windows {
       const since = part.beganAtMs === undefined ? `${writeLength(offsetNs + fromNs)} on` : writeDate(part.beganAtMs);
       const title = `${writeLength(part.lengthNs)} of ${file || 'the history'}, from ${since}`;
       const step = scheduleStepOf({ fault: faultFor(part), title }, [], at) as FaultStep;
-      return [{ ...step, excerpt: { file, offsetNs: offsetNs + fromNs, lengthNs: part.lengthNs, fromNs, untilNs } }];
+      const hasOutage = part.downtimes.length > 0 || part.paths.some((path) => outagesOf(path).length > 0);
+      const excerpt = { file, offsetNs: offsetNs + fromNs, lengthNs: part.lengthNs, hasOutage, fromNs, untilNs };
+      return [{ ...step, excerpt }];
     });
   }
 

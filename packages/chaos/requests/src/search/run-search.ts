@@ -55,6 +55,7 @@ export async function runSearch(
 class RunningSearch {
   private readonly pace = new Pace();
   private readonly replayedRuns: ReplayedRun[] = [];
+  private hasEnded = false;
   private readonly search: Search;
   private readonly log: SearchLog | undefined;
 
@@ -92,7 +93,9 @@ class RunningSearch {
       stored
       && new SearchLog(context.paths.home, { name: stored.name, file: stored.file, seed, runsWanted }, () => {
         const { coverage, tried, properties, caveats, undecided } = search;
-        const { runs, runsPerSecond } = pace;
+        const { runsPerSecond } = pace;
+        // Workers may have made runs behind the first failure, which do not count.
+        const runs = this.hasEnded ? search.runs : pace.runs;
         return { runs, runsPerSecond, coverage, tried, properties, caveats, undecided: undecided.summary };
       });
   }
@@ -106,6 +109,7 @@ class RunningSearch {
     const { source, redaction, stored, out } = this.subject;
     const budget = await search.prepare(source, redaction.before(this.observer.note));
     await search.run(budget, { from: request.seed, count: request.runs }, (finding) => this.keep(finding));
+    this.hasEnded = true;
     const { isInterrupted } = this;
     log?.write(isInterrupted ? 'interrupted' : 'finished');
     const { summary, trials } = search.undecided;
