@@ -3,10 +3,10 @@ name: prices
 hosts: { host1: { address: 10.1.0.10/24 }, host2: { address: 10.2.0.10/24 } }
 underlay: { links: [{ between: [host1, host2], latency: 1ms }] }
 share: .
-vars: { shop: shop.js }
+vars: { shop: shop.mjs }
 behaviour: fixed
 steps:
-  - host2: docker run -d --name prices -p 7000:7000/udp -v /replay:/app node:20 node /app/prices.js
+  - host2: docker run -d --name prices -p 7000:7000/udp -v /replay:/app node:20 node /app/prices.mjs
   - host1: docker run -d --name shop -p 80:80 -e PRICES=10.2.0.10 -v /replay:/app node:20 node /app/${shop}
   - wait: 2s
   - fault: { replay: synthetic.csv, from: host1, to: host2 }

@@ -26,7 +26,7 @@ it('the search finds the slow second, whose scenario fails without the file and 
   expect(read(finding).match(/2026-03-03T15:53:\d\d\.000Z/g)).toHaveLength(2);
   expect((await call('run', finding, '--html', 'run.html')).status).toBe(1);
   expect(plotsOf('run.html').slice(0, 3)).toEqual(stack);
-  cpSync(join(folder, 'shop-fixed.js'), join(folder, 'shop.js'));
+  cpSync(join(folder, 'shop-fixed.mjs'), join(folder, 'shop.mjs'));
   expect((await call('run', finding)).status).toBe(0);
 });
 

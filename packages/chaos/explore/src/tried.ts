@@ -44,6 +44,7 @@ export class Tried {
   private readonly played: Window[] = [];
   private missedWindows = 0;
   private hasMetOutage = false;
+  private hasMissedOutage = false;
   private history: HistorySummary | undefined;
   private first: { readonly trial: Trial; readonly likeness: string } | undefined;
   private runs = 0;
@@ -96,19 +97,15 @@ export class Tried {
   get doubt(): { readonly check: UndecidedCheck; readonly trial: Trial } | undefined {
     if (this.first === undefined) return undefined;
     const hitNothing = this.hasDrawn && Object.keys({ ...this.faults, ...this.varied }).length === 0;
-    const playedNothing = this.missedWindows > 0 && this.history?.windows === 0;
-    const words = playedNothing
-      ? PLAYED_NOTHING
-      : hitNothing
-        ? HIT_NOTHING
-        : this.areAlike && this.runs > 1
-          ? ALL_ALIKE
-          : undefined;
+    const alike = this.areAlike && this.runs > 1 ? ALL_ALIKE : undefined;
+    // The hosts' own chatter meets a calm window on any path, so only an outage shows that the work is there.
+    const words = this.hasMissedOutage && !this.hasMetOutage ? MISSED_WORK : hitNothing ? HIT_NOTHING : alike;
     return words && { check: { check: 'the search', ...words }, trial: this.first.trial };
   }
 
   private countWindow(met: readonly ScheduleStep[], { caveats = [], undecided }: TrialResult): void {
     const window = windowIn(met);
+    this.hasMissedOutage ||= caveats.some(isMissedOutage);
     if (window === undefined || caveats.some(isMissedOutage)) {
       this.missedWindows++;
       return;

@@ -1,5 +1,8 @@
-// As shop.js, but it gives an answer only to the question that the answer names.
-const socket = require('node:dgram').createSocket('udp4');
+// As shop.mjs, but it gives an answer only to the question that the answer names.
+import { createSocket } from 'node:dgram';
+import http from 'node:http';
+
+const socket = createSocket('udp4');
 const waiting = new Map();
 
 function reply(item, text) {
@@ -9,7 +12,7 @@ function reply(item, text) {
 
 socket.on('message', (answer) => reply(String(answer).split(':')[0], answer));
 
-require('node:http')
+http
   .createServer((request, response) => {
     const item = request.url.slice(1);
     waiting.set(item, response);

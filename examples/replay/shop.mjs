@@ -1,5 +1,8 @@
 // Asks the price service for each visitor, and gives up after 400 ms. It takes each answer for the oldest question.
-const socket = require('node:dgram').createSocket('udp4');
+import { createSocket } from 'node:dgram';
+import http from 'node:http';
+
+const socket = createSocket('udp4');
 const waiting = new Map();
 
 function reply(item, text) {
@@ -9,7 +12,7 @@ function reply(item, text) {
 
 socket.on('message', (answer) => reply([...waiting.keys()][0], answer));
 
-require('node:http')
+http
   .createServer((request, response) => {
     const item = request.url.slice(1);
     waiting.set(item, response);
