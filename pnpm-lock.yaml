@@ -230,9 +230,6 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
-      '@netreel/text':
-        specifier: workspace:*
-        version: link:../../base/text
       '@netreel/trials':
         specifier: workspace:*
         version: link:../trials

@@ -172,7 +172,7 @@ function placeWindows(
   if (to - from < SECOND / 2) {
     throw source.error(
       ['steps'],
-      'the replay leaves no time for its windows: begin it before the longest wait, and lift it no sooner than that ends',
+      'the replay has no time for its windows: begin it before the longest wait, and lift it after that',
     );
   }
   const windows = (written.windows = new Windows(longReplays, [from, to]));
