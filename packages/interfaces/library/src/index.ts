@@ -3,7 +3,16 @@ export type { Result } from './failures.js';
 export type { Duration } from './duration.js';
 export { explore } from './explore/explore.js';
 export { ExploreFailed } from './explore/types.js';
-export type { Experiment, ExploreOptions, ExploreOutcome, Finding, PlayedHistory, Property, UndecidedRuns, WorstOfHistory } from './explore/types.js';
+export type {
+  Experiment,
+  ExploreOptions,
+  ExploreOutcome,
+  Finding,
+  PlayedHistory,
+  Property,
+  UndecidedRuns,
+  WorstOfHistory,
+} from './explore/types.js';
 export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './start-lab.js';
 export type { CommandOptions, Host } from './host.js';
