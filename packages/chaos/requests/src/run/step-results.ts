@@ -3,7 +3,7 @@
 import { commandLines } from '@netreel/lab';
 import type { ReportRedaction } from '@netreel/share';
 import { type WorkloadSeries, readableLoad, requestLog, workloadSeries } from '@netreel/views';
-import type { Scenario, StepResult } from '@netreel/world';
+import type { Scenario, Step, StepResult } from '@netreel/world';
 
 /** What the page and the plots of one run need beside its outcome. */
 export interface RunSteps extends Pick<Scenario, 'name' | 'lab'> {
@@ -26,7 +26,19 @@ export interface PlottedResult extends StepResult {
 export function plottedResult(result: StepResult, redaction: ReportRedaction): PlottedResult {
   const workload = result.step.kind === 'command' ? result.step.workload : undefined;
   const series = workload && workloadSeries(redaction.mask(workload.name), result.stdout);
-  return { ...maskedResult(result, redaction), series };
+  const masked = maskedResult(result, redaction);
+  return { ...masked, step: withSeriesOf(result.step, masked.step), series };
+}
+
+/** The packed series of a replay are numbers, which a mask would falsify. */
+function withSeriesOf(step: Step, masked: Step): Step {
+  if (step.kind !== 'fault' || masked.kind !== 'fault') return masked;
+  const rules = masked.rules.map((rule, place) => {
+    const { effect } = step.rules[place]!;
+    if (effect.kind !== 'replay' || rule.effect.kind !== 'replay') return rule;
+    return { ...rule, effect: { ...rule.effect, series: effect.series } };
+  });
+  return { ...masked, rules };
 }
 
 export interface WorkloadRequests {
