@@ -115,6 +115,7 @@ export {
   readHistoryFile,
 } from './history/read.js';
 export { kindOfEnd } from './faults/ends.js';
+export { excerptFault, withoutLeftOut } from './history/excerpt.js';
 export { windowOf } from './history/window.js';
 export { packetsOf } from './history/readers/capture/file.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';

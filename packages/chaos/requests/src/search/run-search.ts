@@ -2,12 +2,27 @@
 
 import { relative } from 'node:path';
 import { EXIT } from '@netreel/errors';
-import { type Finding, type FunctionCoverage, Search, SearchLog, withRecordedRun } from '@netreel/explore';
+import {
+  type Finding,
+  type FunctionCoverage,
+  type RecordedRunObserver,
+  Search,
+  SearchLog,
+  isExcerpt,
+  withRecordedRun,
+} from '@netreel/explore';
 import type { WorkerPool } from '@netreel/trials';
 import type { RequestContext } from '../context.js';
+import { plottedResult } from '../run/step-results.js';
 import { concludeCoverage, startCoverage } from './coverage.js';
 import { Pace } from './pace.js';
-import { type SearchObserver, type SearchRequest, type SearchResult, strategiesOf } from './request.js';
+import {
+  type ReplayedRun,
+  type SearchObserver,
+  type SearchRequest,
+  type SearchResult,
+  strategiesOf,
+} from './request.js';
 import { type Subject, subjectOf } from './subject.js';
 
 export async function runSearch(
@@ -39,6 +54,8 @@ export async function runSearch(
 
 class RunningSearch {
   private readonly pace = new Pace();
+  private readonly replayedRuns: ReplayedRun[] = [];
+  private hasEnded = false;
   private readonly search: Search;
   private readonly log: SearchLog | undefined;
 
@@ -76,7 +93,9 @@ class RunningSearch {
       stored
       && new SearchLog(context.paths.home, { name: stored.name, file: stored.file, seed, runsWanted }, () => {
         const { coverage, tried, properties, caveats, undecided } = search;
-        const { runs, runsPerSecond } = pace;
+        const { runsPerSecond } = pace;
+        // Workers may have made runs behind the first failure, which do not count.
+        const runs = this.hasEnded ? search.runs : pace.runs;
         return { runs, runsPerSecond, coverage, tried, properties, caveats, undecided: undecided.summary };
       });
   }
@@ -90,6 +109,7 @@ class RunningSearch {
     const { source, redaction, stored, out } = this.subject;
     const budget = await search.prepare(source, redaction.before(this.observer.note));
     await search.run(budget, { from: request.seed, count: request.runs }, (finding) => this.keep(finding));
+    this.hasEnded = true;
     const { isInterrupted } = this;
     log?.write(isInterrupted ? 'interrupted' : 'finished');
     const { summary, trials } = search.undecided;
@@ -101,6 +121,7 @@ class RunningSearch {
       redaction,
       id: log?.id,
       records: log?.findings ?? [],
+      replayedRuns: this.replayedRuns,
       undecided: (summary?.groups ?? []).map((group, place) => ({
         ...group,
         ...(stored && { file: relative(process.cwd(), stored.writer.writeUndecided(group, trials[place]!)) }),
@@ -117,7 +138,13 @@ class RunningSearch {
     const { stored, redaction } = this.subject;
     this.observer.recording?.();
     const written = stored?.writer.write(finding);
-    const record = written && this.request.record !== false ? await withRecordedRun(this.context, written) : written;
+    const keepRun: RecordedRunObserver = (lab, results, outcome) => {
+      if (!finding.trial.meanwhile.some(isExcerpt)) return;
+      const plotted = results.map((result) => plottedResult(result, redaction));
+      this.replayedRuns.push({ lab, results: plotted, ...redaction.mask({ check: finding.failure.check, outcome }) });
+    };
+    const record =
+      written && this.request.record !== false ? await withRecordedRun(this.context, written, keepRun) : written;
     if (record !== undefined) this.log?.add(record);
     await this.observer.found(redaction.mask(finding, ['causes']), record, finding);
     this.pace.rest();
