@@ -1,4 +1,4 @@
-// The commands of docs/diagnose/clone.md and docs/replay/README.md, with a live lab in the role of the real cluster.
+// The commands of docs/diagnose/clone.md and docs/replay/recorder.md, with a live lab in the role of the real cluster.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -131,8 +131,8 @@ const idleKb = (): number =>
     }),
   );
 
-it('replays an incident as docs/replay/README.md says', async () => {
-  const [look, fork, record, replay] = blocksOf('docs/replay/README.md', 'sh');
+it('replays an incident as docs/replay/recorder.md says', async () => {
+  const [look, fork, record, replay] = blocksOf('docs/replay/recorder.md', 'sh');
   const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`], {
     cwd: folder,
     env: { ...process.env, NETREEL_HOME: home },

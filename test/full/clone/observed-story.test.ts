@@ -61,7 +61,7 @@ it.each([
 });
 
 it("prints the manual's story", async () => {
-  const [command, shown] = transcriptOf('docs/replay/README.md', 'console example')[0]!;
+  const [command, shown] = transcriptOf('docs/replay/recorder.md', 'console example')[0]!;
   const words = command.split(' ').slice(1, -1);
   const { stdout } = await netreel([...words, join(ROOT, command.split(' ').at(-1)!)], { home, cwd: home });
   expectShown(stdout, shown);

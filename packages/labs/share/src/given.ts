@@ -69,12 +69,7 @@ function addList(given: Given, name: string, list: readonly unknown[]): void {
   if (list.length === 2 && /^[\w-]+$/.test(list[0]!)) given.lines.push(list.join(': '));
 }
 
-/** A history's series is numbers in base 36, which can look like options with a password. */
-const isPackedSeries = (fields: Fields): boolean =>
-  ['periodNs,timesNs,values', 'slotsMs'].includes(Object.keys(fields).sort().join());
-
 function addFields(given: Given, name: string, fields: Fields): void {
-  if (isPackedSeries(fields)) return;
   const { path, text, content, query, body, Source, Target, ...rest } = fields;
   if (typeof path === 'string' && typeof text === 'string') addFile(given, path, text);
   if (typeof content === 'string' && typeof query === 'object') {

@@ -52,25 +52,28 @@ const unpackSteps = ({ timesNs, values, periodNs }: PackedSteps): StepSeries => 
 
 const commonDivisor = (one: number, other: number): number => (other === 0 ? one : commonDivisor(other, one % other));
 
-/** Of whole numbers from 0 on: their greatest common divisor, then each one's difference from the one before. */
+/**
+ * Of whole numbers from 0 on: their greatest common divisor, then each one's difference from the one before. Parted by
+ * spaces, they would look like options with passwords.
+ */
 function pack(numbers: readonly number[]): string {
   const unit = numbers.reduce((divisor, number) => commonDivisor(number, divisor), 0) || 1;
   const parts = [unit.toString(RADIX)];
   for (let first = 0; first < numbers.length; first += PART_NUMBERS) {
     const part = numbers.slice(first, first + PART_NUMBERS);
     parts.push(
-      part.map((number, place) => ((number - (numbers[first + place - 1] ?? 0)) / unit).toString(RADIX)).join(' '),
+      part.map((number, place) => ((number - (numbers[first + place - 1] ?? 0)) / unit).toString(RADIX)).join(','),
     );
   }
-  return parts.join(' ');
+  return parts.join(',');
 }
 
 function unpack(text: string): number[] {
   const unit = parseInt(text, RADIX);
-  let [length, at, number] = [0, text.indexOf(' ') + 1, 0];
-  for (let space = at; space > 0; space = text.indexOf(' ', space) + 1) length++;
+  let [length, at, number] = [0, text.indexOf(',') + 1, 0];
+  for (let comma = at; comma > 0; comma = text.indexOf(',', comma) + 1) length++;
   return Array.from({ length }, () => {
-    const end = text.indexOf(' ', at) + 1 || text.length + 1;
+    const end = text.indexOf(',', at) + 1 || text.length + 1;
     number += parseInt(text.slice(at, end - 1), RADIX) * unit;
     at = end;
     return number;
