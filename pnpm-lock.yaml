@@ -212,6 +212,9 @@ importers:
       '@netreel/guests':
         specifier: workspace:*
         version: link:../../guests/guests
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab

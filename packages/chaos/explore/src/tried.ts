@@ -2,7 +2,10 @@
 
 import { type ScheduleStep, type Trial, aimOf, isFault, isSeed, writtenStep } from '@netreel/schedules';
 import type { UndecidedCheck, TrialResult } from '@netreel/trials';
+import { type CaveatGroup, NO_OUTAGE_MET } from '@netreel/views';
 import { type CrashPointSummary, CrashTally } from './crash-tally.js';
+import { type HistorySummary, historySummary } from './history/played.js';
+import { type Window, type Windows, isExcerpt, windowIn } from './history/windows.js';
 import type { Outcome, Schedule } from './series.js';
 import { hasSpoiltSetUp } from './spoilt-set-up.js';
 
@@ -22,6 +25,8 @@ export interface TriedSummary {
   readonly spoiltSetUps: number;
   /** Absent if no run had any. */
   readonly crashPoints?: CrashPointSummary;
+  /** Of a search with a long replay, once it has ended. */
+  readonly history?: HistorySummary;
 }
 
 const increment = (counts: Record<string, number>, keys: readonly string[]): void => {
@@ -36,15 +41,27 @@ export class Tried {
   private spoiltSetUps = 0;
   /** By seed: the strategies of the runs that may become findings. */
   private readonly suspects = new Map<number, StrategyCount>();
+  private readonly played: Window[] = [];
+  private missedWindows = 0;
+  private hasMetOutage = false;
+  private hasMissedOutage = false;
+  private history: HistorySummary | undefined;
   private first: { readonly trial: Trial; readonly likeness: string } | undefined;
   private runs = 0;
   private hasDrawn = false;
   private areAlike = true;
 
   get summary(): TriedSummary {
-    const { faults, varied, strategies, spoiltSetUps } = this;
+    const { faults, varied, strategies, spoiltSetUps, history } = this;
     const crashPoints = this.crashPoints.summary;
-    return { faults, varied, strategies, spoiltSetUps, ...(crashPoints && { crashPoints }) };
+    return {
+      faults,
+      varied,
+      strategies,
+      spoiltSetUps,
+      ...(crashPoints && { crashPoints }),
+      ...(history && { history }),
+    };
   }
 
   /** `trial` has all schedules of the outcome. */
@@ -52,6 +69,7 @@ export class Tried {
     const isSpoilt = hasSpoiltSetUp(trial, verdict);
     const met = isSpoilt ? [] : metStepsOf(trial, verdict);
     if (isSpoilt) this.spoiltSetUps += schedules.length;
+    if (windowIn(trial.meanwhile) !== undefined) this.countWindow(met, verdict);
     const inBranches = branches.flatMap((branch) => this.countBranch(branch));
     schedules.forEach((schedule, place) => {
       const count = this.countStrategy(schedule, verdict, schedules.length);
@@ -65,6 +83,10 @@ export class Tried {
     this.runs += schedules.length;
   }
 
+  end(windows: Windows | undefined): void {
+    this.history = windows && historySummary(windows, this.played, this.missedWindows);
+  }
+
   /** The run with this seed has led to a finding. */
   found(seed: number): void {
     const count = this.suspects.get(seed);
@@ -75,8 +97,21 @@ export class Tried {
   get doubt(): { readonly check: UndecidedCheck; readonly trial: Trial } | undefined {
     if (this.first === undefined) return undefined;
     const hitNothing = this.hasDrawn && Object.keys({ ...this.faults, ...this.varied }).length === 0;
-    const words = hitNothing ? HIT_NOTHING : this.areAlike && this.runs > 1 ? ALL_ALIKE : undefined;
+    const alike = this.areAlike && this.runs > 1 ? ALL_ALIKE : undefined;
+    // The hosts' own chatter meets a calm window on any path, so only an outage shows that the work is there.
+    const words = this.hasMissedOutage && !this.hasMetOutage ? MISSED_WORK : hitNothing ? HIT_NOTHING : alike;
     return words && { check: { check: 'the search', ...words }, trial: this.first.trial };
+  }
+
+  private countWindow(met: readonly ScheduleStep[], { caveats = [], undecided }: TrialResult): void {
+    const window = windowIn(met);
+    this.hasMissedOutage ||= caveats.some(isMissedOutage);
+    if (window === undefined || caveats.some(isMissedOutage)) {
+      this.missedWindows++;
+      return;
+    }
+    this.hasMetOutage ||= met.some((step) => isExcerpt(step) && step.excerpt!.hasOutage);
+    if (undecided === undefined) this.played.push(window);
   }
 
   /** Returns the steps that met something. */
@@ -110,10 +145,18 @@ export class Tried {
   }
 }
 
+export const isMissedOutage = ({ detail }: CaveatGroup): boolean => detail.startsWith(NO_OUTAGE_MET);
+
 const HIT_NOTHING = {
   detail: 'it hit nothing',
   reason: 'no fault or variation met an operation, a packet or a running program',
   remedy: 'let explore.between lie in the time of the work, and let explore.kinds and explore.targets fit what runs',
+};
+
+const MISSED_WORK = {
+  detail: 'the history missed the work',
+  reason: 'no traffic met an outage of any window',
+  remedy: "let the replay's from, to and map name the hosts or containers between which the work goes on",
 };
 
 const ALL_ALIKE = {

@@ -118,6 +118,7 @@ export {
 export { carriedText } from './history/carried.js';
 export { rechosen } from './rechosen.js';
 export { kindOfEnd } from './faults/ends.js';
+export { excerptFault, withoutLeftOut } from './history/excerpt.js';
 export { windowOf } from './history/window.js';
 export { packetsOf } from './history/readers/capture/file.js';
 export { DowntimeLog } from './history/readers/downtime-log.js';
