@@ -10,12 +10,18 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { NETREEL, SECONDS, pathOf, stage } from './replays/stage.mjs';
 
-/** A phase has its beginning in seconds, its round trip in milliseconds, and the share of near's packets that is lost. */
+/** Outages of these lengths in seconds, on an overlay. */
+const flapping = (...lengths) => ({
+  isOverlay: true,
+  phases: [[0, 30, 0], ...[10, 22, 35, 46].flatMap((from, place) => [[from, 30, 1], [from + lengths[place], 30, 0]])],
+});
+/** A phase has its beginning in seconds, its round trip in ms, and the share of near's packets that is lost. */
 // prettier-ignore
 const INCIDENTS = {
   spike: { phases: [[0, 40, 0], [10, 250, 0], [35, 250, 1], [45, 40, 0]] },
   loss: { phases: [[0, 60, 0], [10, 60, 0.3], [50, 60, 0]] },
-  flaps: { isOverlay: true, phases: [[0, 30, 0], [10, 30, 1], [13, 30, 0], [22, 30, 1], [27, 30, 0], [35, 30, 1], [37, 30, 0], [46, 30, 1], [50, 30, 0]] },
+  flaps: flapping(3, 5, 2, 4),
+  blips: flapping(3, 2, 3, 2),
 };
 const ENDS = { from: 'near', to: 'far' };
 const SOURCES = { ping: ENDS, capture: ENDS, recorder: {} };
@@ -83,5 +89,6 @@ function figuresOf(requests) {
   );
   const failed = requests.length - latencies.length;
   const meanMs = Math.round(latencies.reduce((sum, ms) => sum + ms, 0) / latencies.length);
-  return `median ${latencies[latencies.length >> 1]} ms, mean ${meanMs} ms, ${failed} failed, outages ${outages.join(' ') || 'none'}`;
+  const times = `median ${latencies[latencies.length >> 1]} ms, mean ${meanMs} ms`;
+  return `${times}, ${failed} failed, outages ${outages.join(' ') || 'none'}`;
 }

@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { startLab } from '@netreel/library';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 
 const home = temporaryFolder();
@@ -32,7 +33,10 @@ describe('a run as a history', () => {
     `hosts: 2\nsteps:\n  - host1: ping -c 1 192.168.65.12\n  - wait: 20s\n  - fault: { ${fault} }\n${PING}`;
 
   it('plays its latencies, its faults and its own replay from the first fault on, by name and as a reel', () => {
-    writeFileSync(join(home, 'past.csv'), 'time,rtt,loss\n0,30ms,0\n2.5s,200ms,0\n5.5s,200ms,100%\n7.5s,2ms,0\n9s,2ms,0');
+    writeFileSync(
+      join(home, 'past.csv'),
+      'time,rtt,loss\n0,30ms,0\n2.5s,200ms,0\n5.5s,200ms,100%\n7.5s,2ms,0\n9s,2ms,0',
+    );
     const first = run(`underlay: { latency: 5ms }\n${labWith('replay: past.csv, from: host1, to: host2')}`);
     const expected = [30, 30, 30, 200, 200, 200, 10, 10, 10, 10];
     expect(roundTrips(first)).toEqual(expected);
@@ -80,11 +84,22 @@ underlay:
 steps:
   - fault: { partition: [[a], [b]] }
   - wait: 10s`);
-    expect(netreel('check', name).stdout).toMatch(/from host1 to host2: delay 42 ms \(12 ms to 42 ms\).*1 outage of 2s at 0s/);
+    expect(netreel('check', name).stdout).toMatch(
+      /from host1 to host2: delay 42 ms \(12 ms to 42 ms\).*1 outage of 2s at 0s/,
+    );
+  });
+
+  it('plays in the library', async () => {
+    const past = run('hosts: 2\nsteps:\n  - fault: { delay: 50ms }\n  - wait: 1m');
+    await using lab = await startLab({ hosts: 2 });
+    await lab.fault({ replay: join(home, `.netreel/runs/${past.run}.reel`) });
+    expect(await lab.host('host1').run('ping -c 2 192.168.65.12')).toMatch(/time=100\./);
   });
 
   it('reads a run of the first release, and refuses what is no recording', () => {
-    expect(netreel('check', join(ROOT, 'test/recordings/0.1.0/partition.reel')).stdout).toMatch(/to host3: .*1 outage of 11.6s/);
+    expect(netreel('check', join(ROOT, 'test/recordings/0.1.0/partition.reel')).stdout).toMatch(
+      /to host3: .*1 outage of 11.6s/,
+    );
     expect(netreel('check', '.netreel').stderr).toContain('this folder holds no recording');
   });
 });
@@ -129,6 +144,20 @@ steps:
     expect(json('rerun', name, '--engine', '26').steps[0].stdout).toMatch(/^26\./m);
     const unknown = run('hosts: 1\nsteps:\n  - host1: docker run -d mycompany/shop');
     expect([unknown.verdict, json('rerun', unknown.run, '--images', 'any').verdict]).toEqual(['failed', 'held']);
+  });
+
+  it('plays a live lab, which replays a run, on another engine', () => {
+    const past = run('hosts: 2\nsteps:\n  - fault: { delay: 50ms }\n  - wait: 1h');
+    expect(netreel('up', '--hosts', '2', '--detach').status).toBe(0);
+    try {
+      expect(netreel('fault', 'add', '--replay', past.run).stdout).toContain(`replays ${past.run}`);
+      netreel('docker', 'run', '-d', '--name', 'web', 'nginx');
+    } finally {
+      netreel('down');
+    }
+    expect(netreel('rerun', 'last', '--var', 'a=1').stderr).toContain('--var has no effect');
+    const { run: name } = json('rerun', 'last', '--engine', '28');
+    expect(netreel('log', name).stdout).toMatch(/container web started/);
   });
 
   it('refuses a variable that cannot have an effect', () => {

@@ -50,8 +50,13 @@ export function rechosen(name: string, { text, lab }: StoredText, choice: Rechoi
   const [before, after] = [scenarioOf(earlier, lab.seed), scenarioOf(source, lab.seed)];
   const lacking = foldersOf(source).find((folder) => !foldersOf(earlier).includes(folder));
   if (lacking !== undefined)
-    throw new UserError(EXIT.wrong, `${name} does not hold ${lacking}; give these options to netreel run with its file`);
-  const keepsIntervals = !before.keepsIntervals && choice.lateByNs.length > 0
+    throw new UserError(
+      EXIT.wrong,
+      `${name} does not hold ${lacking}; give these options to netreel run with its file`,
+    );
+  const keepsIntervals =
+    !before.keepsIntervals
+    && choice.lateByNs.length > 0
     && choice.lateByNs.length === after.steps.filter(({ at }) => at !== undefined).length;
   const included = Object.fromEntries([...source.carried, ...source.included]);
   const [old, next] = [before.lab, after.lab].map((each) => new Map<string, unknown>(Object.entries(each)));

@@ -52,7 +52,9 @@ function changedChecks(before: readonly CheckOutcome[], after: readonly CheckOut
     }
   }
   return [
-    ...after.map((check) => changeOf(check.name, partners.has(check) ? stateOf(partners.get(check)!) : undefined, stateOf(check))),
+    ...after.map((check) =>
+      changeOf(check.name, partners.has(check) ? stateOf(partners.get(check)!) : undefined, stateOf(check)),
+    ),
     ...unmatched.map((check) => changeOf(check.name, stateOf(check), undefined)),
   ].filter((change) => change.before !== change.after);
 }

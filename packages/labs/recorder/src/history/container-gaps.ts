@@ -63,7 +63,8 @@ export class ContainerGaps {
 
   /** The host's own downtime stands for the ends of its containers. */
   hostEnded(host: string): void {
-    for (const running of this.running.values()) for (const [id, run] of running) if (run.host === host) running.delete(id);
+    for (const running of this.running.values())
+      for (const [id, run] of running) if (run.host === host) running.delete(id);
   }
 
   /** `beganNs` is the end of the set-up. */

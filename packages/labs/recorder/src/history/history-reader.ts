@@ -2,7 +2,7 @@
 //
 //   history-reader PATHS FOLDER|REEL|RUN
 //
-// It prints the history as a run carries it, or why there is none and exits with 2. For an unknown run it prints nothing.
+// It prints the history as a run carries it, or nothing for an unknown run. With status 2 it prints a refusal.
 
 import { statSync } from 'node:fs';
 import { EXIT, UserError, pathError } from '@netreel/errors';

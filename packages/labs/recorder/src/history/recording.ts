@@ -25,7 +25,7 @@ export function recordingHistory(folder: string): NetworkHistory {
   const notes = [
     paths.length === 0
       ? `It has only states, and so gives downtimes alone; ${ADVICE}.`
-      : 'It shows a path only while a connection uses it. Each direction takes half of a round trip, and all of an outage.',
+      : 'It shows a path only while a connection uses it, and not the direction of a delay or an outage.',
     ...(paths.some(({ from }) => from === OUTSIDE) ? [`The path of a watched URL begins at ${OUTSIDE}.`] : []),
     CONTAINERS_NOTE,
   ];

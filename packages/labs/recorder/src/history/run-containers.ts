@@ -7,7 +7,12 @@ import { ContainerGaps, type EndCause, type Instance } from './container-gaps.js
 type Row = Parameters<typeof isNamed>[0];
 
 /** The fields of the engine's events that matter here. */
-type ContainerEvent = Row & { readonly type: string; readonly exitCode: number; readonly action: string; actor: string };
+type ContainerEvent = Row & {
+  readonly type: string;
+  readonly exitCode: number;
+  readonly action: string;
+  actor: string;
+};
 
 /** The status after SIGTERM. */
 const TERMINATED = 143;

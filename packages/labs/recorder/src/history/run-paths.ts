@@ -85,7 +85,9 @@ function seriesOf(lab: LabSpec, run: RunNetwork, routings: readonly Routing[], o
   for (const [place, { fromNs, paths }] of routings.entries()) {
     const untilNs = routings[place + 1]?.fromNs ?? run.endNs;
     const stages = stagesOf(lab, run, paths, origin, target);
-    const changes = stages.flatMap((stage) => changesOf(stage, Math.max(fromNs, stage.fromNs), Math.min(untilNs, stage.untilNs)));
+    const changes = stages.flatMap((stage) =>
+      changesOf(stage, Math.max(fromNs, stage.fromNs), Math.min(untilNs, stage.untilNs)),
+    );
     for (const ns of ordered([fromNs, ...changes], fromNs, untilNs)) {
       let [delayNs, kept, rate] = [0, 1, OPEN_BITS_PER_SECOND];
       for (const stage of stages.filter((each) => isAt(each, ns))) {
@@ -113,10 +115,16 @@ function stagesOf(lab: LabSpec, run: RunNetwork, paths: LinkPaths, origin: numbe
   const latencyNs = Underlay.of(lab).delayNs(origin, target);
   const isOn = (rule: FaultRule, link: LinkSpec): boolean =>
     isMeshLink(link)
-    && isOnLink(rule, link, isSwitch(link.from) ? link.from.name : from.name, isSwitch(link.to) ? link.to.name : to.name);
+    && isOnLink(
+      rule,
+      link,
+      isSwitch(link.from) ? link.from.name : from.name,
+      isSwitch(link.to) ? link.to.name : to.name,
+    );
   const ofRules = run.spans.flatMap((span) => {
     const { rule } = span;
-    if (rule.effect.kind === 'link-down') return isFrom(rule, from.name) || isFrom(rule, to.name) ? [ruleStage(lab, span, 0)] : [];
+    if (rule.effect.kind === 'link-down')
+      return isFrom(rule, from.name) || isFrom(rule, to.name) ? [ruleStage(lab, span, 0)] : [];
     return [
       ...(isOnPath(rule, from.name, to.name) ? [ruleStage(lab, span, latencyNs)] : []),
       ...links.filter((link) => isOn(rule, link)).map(() => ruleStage(lab, span, 0)),
@@ -124,7 +132,12 @@ function stagesOf(lab: LabSpec, run: RunNetwork, paths: LinkPaths, origin: numbe
   });
   const routedNs = links.reduce((sum, link) => sum + (link.latencyNs ?? 0), 0);
   const { bitsPerSecond } = lab.underlay;
-  const own = { fromNs: 0, untilNs: Infinity, delayNs: routedNs || latencyNs, ...(bitsPerSecond > 0 && bitsPerSecond < USUAL_BITS_PER_SECOND && { bitsPerSecond }) };
+  const own = {
+    fromNs: 0,
+    untilNs: Infinity,
+    delayNs: routedNs || latencyNs,
+    ...(bitsPerSecond > 0 && bitsPerSecond < USUAL_BITS_PER_SECOND && { bitsPerSecond }),
+  };
   return [own, ...links.map((link) => linkStage(link, run.tracesBeganNs)), ...ofRules];
 }
 

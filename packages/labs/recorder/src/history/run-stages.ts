@@ -1,9 +1,9 @@
 // What one link or one rule adds to a path.
 
-import { type PackedSeries, countBelow, meanOf, oneWayOf, unpackSeries } from '@netreel/host';
-import { type LabSpec, type LinkSpec, MILLISECOND, type StepSeries } from '@netreel/sim';
+import { type PackedSeries, meanOf, oneWayOf, rateSteps, unpackSeries } from '@netreel/host';
+import { type LabSpec, type LinkSpec, SECOND, type StepSeries } from '@netreel/sim';
 import type { RuleSpan } from './run-paths.js';
-import { ALL_PPM, SeriesBuilder } from './series.js';
+import { ALL_PPM } from './series.js';
 
 /** Its series count from `fromNs`. */
 export interface Stage {
@@ -15,9 +15,6 @@ export interface Stage {
   readonly lossPpm?: number | StepSeries | undefined;
   readonly bitsPerSecond?: number | StepSeries | undefined;
 }
-
-/** The slots of Mahimahi become one rate for each such time. */
-const RATE_STEP_MS = 1_000;
 
 export function linkStage({ delayNs, lossPpm, bitsPerSecond }: LinkSpec, tracesBeganNs: number | undefined): Stage {
   const always = { fromNs: 0, untilNs: Infinity };
@@ -41,15 +38,5 @@ export function ruleStage(lab: LabSpec, { rule: { effect, chancePpm }, ...span }
   return { ...span, delayNs, replacedNs: latencyNs, lossPpm, bitsPerSecond: ratesOf(bitsPerSecond) };
 }
 
-function ratesOf(rate: LinkSpec['bitsPerSecond']): Stage['bitsPerSecond'] {
-  if (typeof rate !== 'object' || 'values' in rate) return rate;
-  const { slotsMs } = rate;
-  const [series, periodMs] = [new SeriesBuilder(), slotsMs.at(-1)!];
-  const meanPerSlot = (meanOf(rate) * periodMs) / slotsMs.length;
-  for (let fromMs = 0; fromMs < periodMs; fromMs += RATE_STEP_MS) {
-    const untilMs = Math.min(periodMs, fromMs + RATE_STEP_MS);
-    const slots = countBelow(slotsMs, untilMs + 1) - countBelow(slotsMs, fromMs && fromMs + 1);
-    series.add(fromMs * MILLISECOND, (slots * meanPerSlot) / (untilMs - fromMs));
-  }
-  return series.until(periodMs * MILLISECOND);
-}
+const ratesOf = (rate: LinkSpec['bitsPerSecond']): Stage['bitsPerSecond'] =>
+  typeof rate === 'object' ? rateSteps(rate, SECOND) : rate;

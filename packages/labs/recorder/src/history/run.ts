@@ -22,14 +22,17 @@ type Journal = Parameters<Parameters<typeof withRun>[4]>[0];
 export async function runHistory(journal: Journal, run: string): Promise<NetworkHistory> {
   const lab = (await manifestOf(journal, run)).lab as unknown as LabSpec;
   const past = new RunPast(lab);
-  for await (const batch of recordsInOrder(journal, run, lab)) for (const { node, record } of batch) past.see(node, record);
+  for await (const batch of recordsInOrder(journal, run, lab))
+    for (const { node, record } of batch) past.see(node, record);
   const summary: unknown = await journal.summary(run);
   const endNs = Math.max(isOutcome(summary) ? summary.virtualNs : 0, past.lastNs + 1);
   const [beganNs, cause] = past.beginning();
   const whole = { format: 'run', lengthNs: endNs, paths: [], notes: [], caveats: [] };
   const { downtimes } = windowOf({ ...whole, downtimes: past.downtimes(beganNs, endNs) }, beganNs, endNs);
   const paths = runPaths(lab, { spans: past.spans, beganNs, endNs, tracesBeganNs: past.tracesBeganNs });
-  const names = [...new Set(past.spans.filter(({ rule }) => isLeftOut(rule)).map(({ rule }) => rule.id.split('/')[0]!))];
+  const names = [
+    ...new Set(past.spans.filter(({ rule }) => isLeftOut(rule)).map(({ rule }) => rule.id.split('/')[0]!)),
+  ];
   const leftOut =
     'faults that choose their traffic, or act inside of a host or on its disks, names, clocks or programs'
     + (names.length === 0 ? '' : ` (here ${names.slice(0, 10).join(', ')})`);

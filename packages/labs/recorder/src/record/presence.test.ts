@@ -59,7 +59,10 @@ it('has no change for a host that only the recorder has lost', () => {
 
 describe('as a history', () => {
   const historyOf = (...containers: Container[]) =>
-    readOf(recordingHistory, containers.map((each) => [host('a'), each]));
+    readOf(
+      recordingHistory,
+      containers.map((each) => [host('a'), each]),
+    );
 
   it('a recording of states has downtimes alone, and says so', () => {
     const { downtimes, paths, notes } = historyOf(web(1), web(1, at(9), 'exited'), web(at(18), at(9)));
@@ -72,7 +75,11 @@ describe('as a history', () => {
   });
 
   it("a host's downtime stands for those of its containers", () => {
-    const states = [[host('a'), web(1)], [host('a', 'lost'), web(1)], [host('b'), web(at(18), at(17))]] as const;
+    const states = [
+      [host('a'), web(1)],
+      [host('a', 'lost'), web(1)],
+      [host('b'), web(at(18), at(17))],
+    ] as const;
     expect(readOf(recordingHistory, [...states]).downtimes).toMatchObject([{ host: 'prod', container: '' }]);
   });
 });
