@@ -13,7 +13,13 @@ import { NETREEL, SECONDS, pathOf, stage } from './replays/stage.mjs';
 /** Outages of these lengths in seconds, on an overlay. */
 const flapping = (...lengths) => ({
   isOverlay: true,
-  phases: [[0, 30, 0], ...[10, 22, 35, 46].flatMap((from, place) => [[from, 30, 1], [from + lengths[place], 30, 0]])],
+  phases: [
+    [0, 30, 0],
+    ...[10, 22, 35, 46].flatMap((from, place) => [
+      [from, 30, 1],
+      [from + lengths[place], 30, 0],
+    ]),
+  ],
 });
 /** A phase has its beginning in seconds, its round trip in ms, and the share of near's packets that is lost. */
 // prettier-ignore

@@ -151,13 +151,15 @@ steps:
     expect(netreel('up', '--hosts', '2', '--detach').status).toBe(0);
     try {
       expect(netreel('fault', 'add', '--replay', past.run).stdout).toContain(`replays ${past.run}`);
-      netreel('docker', 'run', '-d', '--name', 'web', 'nginx');
+      netreel('docker', 'host1', 'run', '-d', '--name', 'web', 'nginx');
     } finally {
       netreel('down');
     }
     expect(netreel('rerun', 'last', '--var', 'a=1').stderr).toContain('--var has no effect');
-    const { run: name } = json('rerun', 'last', '--engine', '28');
-    expect(netreel('log', name).stdout).toMatch(/container web started/);
+    const { run: name } = json('rerun', 'last', '--engine', '20.10');
+    const { stdout } = netreel('log', name);
+    // The chain came with engine 28.
+    expect([/web: tcp port 80 .* LISTEN/.test(stdout), stdout.includes('DOCKER-FORWARD')]).toEqual([true, false]);
   });
 
   it('refuses a variable that cannot have an effect', () => {
