@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { inheritedNodeFlags } from '@netreel/runtime';
 import type { Paths } from '@netreel/lab';
+import { isInline } from '@netreel/scenario';
 import type { CommandResult } from './api.js';
 import { HttpError } from './route.js';
 import type { RunSource } from './runs.js';
@@ -12,7 +13,7 @@ import type { RunSource } from './runs.js';
 type RunRule = readonly [runs: number, options: readonly string[]];
 
 const DOCKER = ['kill', 'pause', 'restart', 'rm', 'service scale', 'service update', 'start', 'stop', 'unpause'];
-/** Commands that act on a live lab, with any options. */
+/** Commands that act on a live lab, with any options that name no file. */
 export const LAB_COMMANDS: readonly string[] = ['status', 'fault', 'step', 'reset', 'down'];
 /** Commands whose first arguments are runs. */
 const RUN_COMMANDS = new Map<string, RunRule>([
@@ -37,7 +38,15 @@ export function allowedWords(words: unknown): readonly string[] {
   if (rule !== undefined) checkRunWords(command, rest, rule);
   else if (!(command === 'docker' ? isDockerAllowed(rest) : LAB_COMMANDS.includes(command)))
     throw new HttpError(400, `the console does not run this command; it runs only ${ALLOWED_COMMANDS.join(', ')}`);
+  if (command === 'fault') checkReplays(rest);
   return words;
+}
+
+function checkReplays(words: readonly string[]): void {
+  const values = words.flatMap((word, place) =>
+    word === '--replay' ? (words[place + 1] ?? '') : (/^--replay=(.*)/s.exec(word)?.[1] ?? []),
+  );
+  if (!values.every(isInline)) throw new HttpError(400, 'the console reads no file; give --replay the table itself');
 }
 
 const isWord = (word: unknown): word is string => typeof word === 'string' && !word.includes('\0');
