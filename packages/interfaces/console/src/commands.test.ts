@@ -2,7 +2,12 @@ import { allowedWords } from './commands.js';
 
 describe('commands of the page', () => {
   it('act on a lab and touch no file of this machine', () => {
-    for (const line of ['fault add --loss 10%', 'docker host1 service scale web=3', 'fork last --at=3s', 'fault add --replay time,rtt\n0,5ms'])
+    for (const line of [
+      'fault add --loss 10%',
+      'docker host1 service scale web=3',
+      'fork last --at=3s',
+      'fault add --replay time,rtt\n0,5ms',
+    ])
       expect(allowedWords(line.split(' '))).toEqual(line.split(' '));
     for (const words of [
       ['docker', 'host1', 'cp', 'web:/etc/passwd', '.'],
