@@ -17,6 +17,6 @@ it('takes no packed number for a secret', () => {
   // The differences are written as `-w e`.
   const replay = 'time,rtt\n0,41ms\n1s,9ms\n2s,23ms';
   const scenario = readScenario('a.yaml', JSON.stringify({ hosts: 2, steps: [{ fault: { replay } }] }));
-  expect(JSON.stringify(scenario.steps)).toContain(' -w e');
+  expect(JSON.stringify(scenario.steps)).toContain(',-w,e');
   expect(new ReportRedaction(scenario).hasSecrets).toBe(false);
 });
