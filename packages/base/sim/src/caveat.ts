@@ -73,7 +73,7 @@ export interface Caveat {
   readonly container?: string | undefined;
   /** What else it concerns, such as `network back`. With neither, it concerns the node. */
   readonly subject?: string;
-  /** One clause that names the thing, such as `sysctl net.ipv4.tcp_mtu_probing has no effect`. */
+  /** One clause that names the thing, such as `sysctl net.ipv4.tcp_fastopen has no effect`. */
   readonly detail: string;
 }
 

@@ -51,7 +51,7 @@ describe('sysctls', () => {
 
   it('that are not simulated keep their value with a warning, and a misspelt one is unknown', () => {
     const { type, caveats } = silentPeerLab();
-    const keys = ['net.ipv4.tcp_mtu_probing', 'net.ipv4.conf.all.arp_ignore', 'vm.dirty_bytes'];
+    const keys = ['net.ipv4.tcp_rfc1337', 'net.ipv4.conf.all.arp_ignore', 'vm.dirty_bytes'];
     for (const key of keys) expect(type(`sysctl -qw ${key}=1; sysctl -n ${key}`)).toBe('1');
     expect(type('sysctl -qw net.ipv4.conf.all.forwarding=0; sysctl -n net.ipv4.ip_forward')).toBe('0');
     expect(caveats()).toEqual(keys.map((key) => expect.stringContaining(`${key} has no effect`)));
@@ -90,7 +90,7 @@ describe('sysctls', () => {
 
   it('are reported if they have no effect, unless they keep their value', () => {
     const { type, caveats } = silentPeerLab();
-    type('docker run --name web --sysctl net.ipv4.tcp_fastopen=3 --sysctl net.ipv4.tcp_mtu_probing=0 busybox true');
+    type('docker run --name web --sysctl net.ipv4.tcp_fastopen=3 --sysctl net.ipv4.tcp_rfc1337=0 busybox true');
     type('sysctl -w vm.swappiness=1');
     expect(caveats()).toEqual([
       'container web: sysctl net.ipv4.tcp_fastopen has no effect',

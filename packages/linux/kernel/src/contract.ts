@@ -7,9 +7,11 @@ import type { IpvlanDevice } from './device/ipvlan.js';
 import type { Unheard } from './device/unheard.js';
 import type { Decider } from './decider.js';
 import type { DropReason } from './drop.js';
+import type { KernelLog } from './log.js';
 import type { KernelMeter } from './meter.js';
 import type { KernelEvent } from './events.js';
 import type { Doubt } from './filter/doubt.js';
+import type { FlowRow } from './filter/tables.js';
 import type { FlowCache } from './flow-cache/flow-cache.js';
 import type { NeighbourRoom } from './network/neighbour-room.js';
 import type { Path } from './network/path.js';
@@ -68,6 +70,9 @@ export interface KernelCore {
   readonly tables: KernelTables;
   readonly pool: FramePool;
   readonly flowCache: FlowCache;
+  readonly log: KernelLog;
+  /** In a copy that is probed: by namespace, the flows of the moment that it stands for. */
+  readonly formerConnections?: { readonly flows: ReadonlyMap<string, readonly FlowRow[]> } | undefined;
   tap: Tap | undefined;
   meter: KernelMeter | undefined;
   readonly crossing: Crossing | undefined;

@@ -1,9 +1,11 @@
 // What a namespace's tools read that no table holds: counters, and the time that is left to what expires.
 
 import type { Ipv4 } from '@netreel/wire';
+import type { FlowCounters } from './filter/flow-room.js';
 import type { ChainRow, FlowRow, IpVersion, RuleRow } from './filter/tables.js';
 import type { RuleCounters } from './filter/trail.js';
 import type { Kernel } from './kernel.js';
+import type { KernelMessage } from './log.js';
 import type { QdiscCounters } from './qdisc/discipline.js';
 import type { LinkRow } from './tables.js';
 import type { TcpDiagnostics } from './transport/tcp-diagnostics.js';
@@ -31,6 +33,10 @@ export interface Gauges {
   learntMtu(target: Ipv4): LearntMtu | undefined;
   /** A snapshot of the TCP sockets, by their numbers. Undefined in a recorded past. */
   tcp(): ReadonlyMap<number, TcpDiagnostics> | undefined;
+  /** How many flows are tracked, and what a full table has cost. */
+  flows(): Readonly<FlowCounters & { count: number }> | undefined;
+  /** Of the whole kernel. */
+  messages(): readonly KernelMessage[] | undefined;
   /** Nanoseconds until a tracked flow or a balanced connection ends, if nothing comes. */
   restOfFlow(row: FlowRow): number;
   restOfConnection(connection: number): number;
@@ -45,6 +51,9 @@ export function gaugesOf(kernel: Kernel, netns: string): Gauges {
     wireguard: ({ index }) => kernel.devices.get(index) as WireguardDevice | undefined,
     learntMtu: (target) => stack?.routes?.learntMtu(target),
     tcp: () => stack?.diagnoseTcp() ?? new Map(),
+    flows: () =>
+      stack?.filter && { ...stack.filter.flows.counters, count: kernel.tables.filters.get(netns)?.flows.size ?? 0 },
+    messages: () => kernel.log.messages,
     restOfFlow: (row) => stack?.filter?.flows.restOf(row) ?? 0,
     restOfConnection: (connection) => stack?.balancer.restOf(connection) ?? 0,
   };

@@ -47,17 +47,16 @@ import { NeighbourRoom } from './network/neighbour-room.js';
 import { PACKET_HEADROOM } from './network/packet.js';
 import { SnmpCounters } from './network/snmp.js';
 import type { Errno, SocketFactory } from './sockets.js';
+import { KernelLog } from './log.js';
 import type { AssociationRow } from './xfrm/tables.js';
 import { type KernelTables, type LinkRow, emptyKernelTables, linkNamed } from './tables.js';
 
 export type NetnsStack = ReturnType<typeof createStack>;
-
 /** A link by its row or its interface index. */
 export type LinkReference = LinkRow | number;
 
 /** Where the numbers of loopback links begin, far above those of all others. */
 const LOOPBACK_INDEXES = 1_000_000;
-
 /** Where the losses are counted of links and namespaces that are gone. */
 const GONE = 'gone';
 
@@ -86,7 +85,7 @@ export class Kernel implements KernelCore {
   private lastIndex = 0;
   private lastLoopbackIndex = LOOPBACK_INDEXES;
   readonly dropCounts = new DropCounts();
-
+  readonly log: KernelLog;
   readonly neighbourRoom: NeighbourRoom;
   readonly flowCache: FlowCache = new FlowCache(this);
   readonly port: KernelPort;
@@ -103,6 +102,7 @@ export class Kernel implements KernelCore {
       port.emit(event);
       if (this.eventWatchers.size > 0) for (const watcher of this.eventWatchers) watcher(event);
     } });
+    this.log = new KernelLog(port.now());
     this.neighbourRoom = new NeighbourRoom(tables, habits.countsPermanentNeighbours ?? false, () => port.now(),
       () => this.awakeStacks());
   }

@@ -6,6 +6,8 @@ export { ICMP_NAMES, PROTOCOL_NAMES, nameOf } from './filter/names.js';
 export type { TableEdit } from './control/table-edit.js';
 export type { Doubt } from './filter/doubt.js';
 export { subnetRange } from './filter/elements.js';
+export { isAssured } from './filter/flow-room.js';
+export { FLOW_LIMIT_SYSCTL, canonicalSysctl } from './tunables.js';
 export { comparable } from './filter/fields.js';
 export { ipsetElement, ipsetHas, ipsetParts } from './filter/ipset.js';
 export { TEXT_OPTION } from './filter/match-options.js';

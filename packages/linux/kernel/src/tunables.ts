@@ -24,10 +24,13 @@ const RESERVED_PORTS = 'net.ipv4.ip_local_reserved_ports';
 /** It takes any name, since a real host may have that module. One that is not simulated gives a caveat. */
 export const CONGESTION_SYSCTL = 'net.ipv4.tcp_congestion_control';
 
+/** How many flows each namespace may track; 0 for any number. */
+export const FLOW_LIMIT_SYSCTL = 'net.netfilter.nf_conntrack_max';
+
 /** A new namespace copies these from its host's. */
 export const INHERITED_SYSCTLS = [CONGESTION_SYSCTL, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem'] as const;
 /** These exist once in a machine. Other namespaces can only read them. */
-export const GLOBAL_SYSCTLS = ['net.core.rmem_max', 'net.core.wmem_max'] as const;
+export const GLOBAL_SYSCTLS = ['net.core.rmem_max', 'net.core.wmem_max', FLOW_LIMIT_SYSCTL] as const;
 
 const BUFFERS = {
   'net.ipv4.tcp_rmem': [4096, 131_072, 6_291_456],
@@ -53,6 +56,7 @@ const INTEGERS = {
   'net.ipv4.ip_unprivileged_port_start': { initial: 0, min: 0, max: PORT_MAX },
   'net.ipv4.tcp_abort_on_overflow': { initial: 0, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_autocorking': { initial: 1, min: 0, max: 1 },
+  'net.ipv4.tcp_base_mss': { initial: 1024, min: 0, max: INT_MAX },
   'net.ipv4.tcp_early_retrans': { initial: 3, min: 0, max: 4 },
   'net.ipv4.tcp_ecn': { initial: 2, min: 0, max: 5 },
   'net.ipv4.tcp_ecn_fallback': { initial: 1, min: 0, max: BYTE_MAX },
@@ -64,11 +68,15 @@ const INTEGERS = {
   'net.ipv4.tcp_max_syn_backlog': { initial: 256, min: 0, max: INT_MAX },
   'net.ipv4.tcp_min_tso_segs': { initial: 2, min: 1, max: BYTE_MAX },
   'net.ipv4.tcp_moderate_rcvbuf': { initial: 1, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_mtu_probe_floor': { initial: 48, min: 48, max: PORT_MAX },
+  'net.ipv4.tcp_mtu_probing': { initial: 0, min: 0, max: BYTE_MAX },
   // No connection here learns from an earlier one. Linux's default passes on only a first timeout and the reordering.
   'net.ipv4.tcp_no_metrics_save': { initial: 0, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_notsent_lowat': { initial: 0xffff_ffff, min: 0, max: 0xffff_ffff },
   'net.ipv4.tcp_orphan_retries': { initial: 0, min: 0, max: BYTE_MAX },
-  // After this many timeouts Linux looks a connection's route up again. Here every segment does.
+  'net.ipv4.tcp_probe_interval': { initial: 600, min: 0, max: 0xffff_ffff },
+  'net.ipv4.tcp_probe_threshold': { initial: 8, min: 0, max: INT_MAX },
+  // After this many timeouts a connection suspects a black hole.
   'net.ipv4.tcp_retries1': { initial: 3, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_retries2': { initial: 15, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_sack': { initial: 1, min: 0, max: BYTE_MAX },
@@ -82,6 +90,7 @@ const INTEGERS = {
   'net.ipv4.tcp_tw_reuse': { initial: 2, min: 0, max: 2 },
   'net.ipv4.tcp_window_scaling': { initial: 1, min: 0, max: BYTE_MAX },
   'net.ipv6.ip_nonlocal_bind': { initial: 0, min: 0, max: BYTE_MAX },
+  [FLOW_LIMIT_SYSCTL]: { initial: 65_536, min: 0, max: INT_MAX },
 } as const;
 
 /** What a namespace starts with. */
@@ -99,6 +108,9 @@ const HOST_TUNABLES: Tunables = { ...DEFAULT_TUNABLES, 'net.ipv4.ip_unprivileged
 
 /** What the namespace of that name starts with. */
 export const initialTunables = (netns: string): Tunables => (netns === HOST_NETNS ? HOST_TUNABLES : DEFAULT_TUNABLES);
+
+/** Linux has the limit of flows under two names. */
+export const canonicalSysctl = (key: string): string => (key === 'net.nf_conntrack_max' ? FLOW_LIMIT_SYSCTL : key);
 
 /** Whether `key`, as sysctl(8) writes it, is one of the tunables. */
 export function isTunable(key: string): key is keyof Tunables {

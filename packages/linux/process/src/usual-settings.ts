@@ -31,7 +31,6 @@ const FOLDERS = {
   'kernel.pty': `max=4096 reserve=1024`,
   'kernel.random': `entropy_avail=256 poolsize=256 urandom_min_reseed_secs=60 write_wakeup_threshold=256`,
   'kernel.yama': `ptrace_scope=1`,
-  'net': `nf_conntrack_max=65536`,
   'net.bridge': `bridge-nf-call-arptables=1 bridge-nf-filter-pppoe-tagged bridge-nf-filter-vlan-tagged
     bridge-nf-pass-vlan-input-dev`,
   'net.core': `bpf_jit_enable=1 bpf_jit_harden bpf_jit_kallsyms=1 bpf_jit_limit=264241152 busy_poll busy_read
@@ -51,16 +50,16 @@ const FOLDERS = {
     ip_dynaddr ip_early_demux=1 ip_forward_update_priority=1 ip_forward_use_pmtu ip_local_reserved_ports=
     ip_no_pmtu_disc ipfrag_high_thresh=4194304 ipfrag_low_thresh=3145728 ipfrag_max_dist=64 ipfrag_secret_interval
     ipfrag_time=30 nexthop_compat_mode=1 ping_group_range=0|2147483647 raw_l3mdev_accept=1 tcp_adv_win_scale=1
-    tcp_app_win=31 tcp_available_ulp= tcp_backlog_ack_defer=1 tcp_base_mss=1024 tcp_challenge_ack_limit=2147483647
+    tcp_app_win=31 tcp_available_ulp= tcp_backlog_ack_defer=1 tcp_challenge_ack_limit=2147483647
     tcp_child_ehash_entries tcp_comp_sack_delay_ns=1000000 tcp_comp_sack_nr=44 tcp_comp_sack_rtt_percent=33
     tcp_comp_sack_slack_ns=10000 tcp_dsack=1 tcp_early_demux=1 tcp_ecn_option=2
     tcp_ecn_option_beacon=3 tcp_ehash_entries=32768 tcp_fack tcp_fastopen=1 tcp_fastopen_blackhole_timeout_sec
     tcp_fastopen_key=00000000-00000000-00000000-00000000 tcp_fwmark_accept tcp_invalid_ratelimit=500 tcp_l3mdev_accept
     tcp_limit_output_bytes=1048576 tcp_low_latency tcp_max_orphans=16384 tcp_max_reordering=300
     tcp_max_tw_buckets=16384 tcp_mem=45000|60000|90000 tcp_migrate_req tcp_min_rtt_wlen=300 tcp_min_snd_mss=48
-    tcp_mtu_probe_floor=48 tcp_mtu_probing tcp_no_ssthresh_metrics_save=1 tcp_pacing_ca_ratio=120
+    tcp_no_ssthresh_metrics_save=1 tcp_pacing_ca_ratio=120
     tcp_pacing_ss_ratio=200 tcp_pingpong_thresh=1 tcp_plb_cong_thresh=128 tcp_plb_enabled tcp_plb_idle_rehash_rounds=3
-    tcp_plb_rehash_rounds=12 tcp_plb_suspend_rto_sec=60 tcp_probe_interval=600 tcp_probe_threshold=8 tcp_rcvbuf_low_rtt
+    tcp_plb_rehash_rounds=12 tcp_plb_suspend_rto_sec=60 tcp_rcvbuf_low_rtt
     tcp_recovery=1 tcp_reflect_tos tcp_reordering=3 tcp_retrans_collapse=1 tcp_rfc1337 tcp_rto_max_ms=120000
     tcp_rto_min_us=200000 tcp_shrink_window tcp_stdurg tcp_thin_linear_timeouts tcp_tso_rtt_log=9 tcp_tso_win_divisor=3
     tcp_tw_reuse_delay=1000 tcp_workaround_signed_windows udp_child_hash_entries udp_early_demux=1
@@ -92,7 +91,7 @@ const FOLDERS = {
     nf_conntrack_events=2 nf_conntrack_expect_max=1024 nf_conntrack_frag6_high_thresh=4194304
     nf_conntrack_frag6_low_thresh=3145728 nf_conntrack_frag6_timeout=60 nf_conntrack_generic_timeout=600
     nf_conntrack_gre_timeout=30 nf_conntrack_gre_timeout_stream=180 nf_conntrack_helper nf_conntrack_icmp_timeout=30
-    nf_conntrack_icmpv6_timeout=30 nf_conntrack_log_invalid nf_conntrack_max=65536 nf_conntrack_sctp_timeout_closed=10
+    nf_conntrack_icmpv6_timeout=30 nf_conntrack_log_invalid nf_conntrack_sctp_timeout_closed=10
     nf_conntrack_sctp_timeout_cookie_echoed=3 nf_conntrack_sctp_timeout_cookie_wait=3
     nf_conntrack_sctp_timeout_established=210 nf_conntrack_sctp_timeout_heartbeat_sent=30
     nf_conntrack_sctp_timeout_shutdown_ack_sent=3 nf_conntrack_sctp_timeout_shutdown_recd=3

@@ -37,6 +37,7 @@ export const CAUSE_IDS = {
     sentence: "A fault of the lab drops the packets, has switched off what they need, or silences Docker's DNS server.",
   },
   'firewall': { sentence: 'A rule or policy of a host or a container drops the packets.' },
+  'flow-table-full': { sentence: 'A host tracks as many connections as `nf_conntrack_max` allows.' },
   'former-nat-address': { sentence: "A fault has changed a site's public address." },
   'forward-policy': {
     sentence: "Docker uses nftables, and the policy of iptables' FORWARD or of another forward chain drops.",

@@ -35,7 +35,7 @@ export class PastInterfaces implements NetView {
     };
     return { qdisc: uncounted(undefined), rule: uncounted(undefined), learntMtu: () => undefined,
       restOfFlow: uncounted(0), restOfConnection: uncounted(0), wireguard: uncounted(undefined),
-      tcp: uncounted(undefined) };
+      tcp: uncounted(undefined), flows: uncounted(undefined), messages: uncounted(undefined) };
   }
 
   get linkLocal(): boolean {

@@ -3,7 +3,15 @@
 import type { Kernel } from '../kernel.js';
 import { parseLinkSysctl } from '../link-sysctls.js';
 import { type Refused, noSuchNetns } from '../refusal.js';
-import { GLOBAL_SYSCTLS, HOST_NETNS, type Tunables, formatTunable, isTunable, withTunable } from '../tunables.js';
+import {
+  GLOBAL_SYSCTLS,
+  HOST_NETNS,
+  type Tunables,
+  canonicalSysctl,
+  formatTunable,
+  isTunable,
+  withTunable,
+} from '../tunables.js';
 import { setForwarding6, setIpv6, setLinkIpv6 } from './ipv6.js';
 import { setForwarding } from './netns.js';
 
@@ -12,12 +20,12 @@ const IPV6_CONF = /^net\.ipv6\.conf\.([^.]+)\.(disable_ipv6|forwarding)$/;
 
 /** Whether the kernel acts on the sysctl `key`. */
 export function isEffectiveSysctl(key: string): boolean {
-  return isTunable(key) || IP_FORWARD.includes(key) || IPV6_CONF.test(key);
+  return isTunable(canonicalSysctl(key)) || IP_FORWARD.includes(key) || IPV6_CONF.test(key);
 }
 
 /** A refusal in strerror(3)'s words. `key` as sysctl(8) writes it. */
 export function setSysctl(kernel: Kernel, netns: string, key: string, value: string): Refused | undefined {
-  const global = GLOBAL_SYSCTLS.find((each) => each === key);
+  const global = GLOBAL_SYSCTLS.find((each) => each === canonicalSysctl(key));
   if (global !== undefined) return setGlobal(kernel, netns, global, value);
   if (isTunable(key)) return setTunable(kernel, netns, key, value);
   if (!isEffectiveSysctl(key) && parseLinkSysctl(key) !== undefined) return setOfLink(kernel, netns, key, value);

@@ -3,7 +3,6 @@ import { evolveKernel } from '../evolve.js';
 import type { KernelEvent } from '../events.js';
 import { emptyKernelTables } from '../tables.js';
 import { type KernelUnderTest, commitOf } from '../testing.js';
-import { FLOWS_MAX } from './conntrack.js';
 import type { Filter } from './filter.js';
 import { TCP_FLAG } from './tcp-state.js';
 import { A, FAR, arrives, deafEnds, filtered, flowsOf } from './testing.js';
@@ -116,21 +115,27 @@ describe('flows as tables', () => {
     expect(folded).toEqual(host.kernel.tables);
   });
 
-  it('nf_conntrack_max: one flow more than there may be is refused', () => {
+  it.each([
+    [65_536, 17, 0, 1000, 1000],
+    [65_536, 6, 16, 0, 0],
+    // Eight of 65,536 buckets hold one of the 200 ends in 2.4 % of the searches.
+    [100, 17, 0, 10, 40],
+  ])('a full table of %i flows of protocol %i evicts only unassured ones', (limit, protocol, flags, least, most) => {
     const host = filtered(TRACKING);
+    host.kernel.setSysctl('host', 'net.nf_conntrack_max', String(limit));
     const { flows } = host.kernel.stack('r')!.filter as Filter;
     const begin = (target: number): boolean => {
-      const original = { protocol: 17, source: A, sourcePort: 1, target, targetPort: 7 };
-      return flows.confirm(flows.begin(original, turned(original), 0)!);
+      const original = { protocol, source: A, sourcePort: 1, target, targetPort: 7 };
+      if (!flows.makeRoom() || !flows.confirm(flows.begin(original, turned(original), flags)!)) return false;
+      flows.seen(flows.find(turned(original))!, flags);
+      return true;
     };
     let begun = 0;
-    for (let place = 0; place < FLOWS_MAX; place++) if (begin(place)) begun++;
-    expect(begun).toBe(FLOWS_MAX);
-    expect(begin(FLOWS_MAX)).toBe(false);
-    // Room again once they have ended, all at the same moment.
-    host.run(31 * SECOND);
-    expect(flowsOf(host)).toEqual([]);
-    expect(begin(FLOWS_MAX)).toBe(true);
+    for (let place = 0; place < limit + 1000; place++) if (begin(place)) begun++;
+    expect(flowsOf(host)).toHaveLength(limit);
+    expect(flows.counters.earlyDropped).toBe(begun - limit);
+    expect(begun - limit).toBeGreaterThanOrEqual(least);
+    expect(begun - limit).toBeLessThanOrEqual(most);
   });
 
   it('flows of an address end when it goes to somebody else', () => {

@@ -7,6 +7,7 @@ import type { KernelCore } from '../contract.js';
 import type { KernelEvent } from '../events.js';
 import type { BalancedConnection } from '../ipvs/connections.js';
 import { type Expiring, Expiries } from './expiries.js';
+import { type FlowCounters, findEvictable, isFull } from './flow-room.js';
 import type { FilterRow, FlowRow, Tuple } from './tables.js';
 import { TCP_TIMEOUTS_NS, type TcpState, firstTcpState, nextTcpState } from './tcp-state.js';
 import { type Change, changeOf } from './translation.js';
@@ -19,8 +20,6 @@ export const UDP_STREAM_TIMEOUT_NS = 120 * SECOND;
 const UDP_STREAM_AGE_NS = 2 * SECOND;
 export const ICMP_TIMEOUT_NS = 30 * SECOND;
 const OTHER_TIMEOUT_NS = 600 * SECOND;
-/** net.netfilter.nf_conntrack_max. */
-export const FLOWS_MAX = 65536;
 const RECENT = 256;
 /** What a namespace remembers that has no flows. */
 const NONE = new Array<FlowEnd | undefined>(RECENT).fill(undefined);
@@ -35,6 +34,8 @@ export interface LiveFlow extends Expiring {
   connection: BalancedConnection | undefined;
   /** What CONNMARK has given it. */
   mark: number;
+  /** Its index among the flows of its namespace. */
+  place: number;
 }
 
 /** One direction of a flow, as packets ask for it. */
@@ -70,11 +71,12 @@ export class Conntrack {
   isComplete = false;
   /** A flow's own timeout for UDP and established TCP, as `-j CT --timeout` sets one. */
   idleLimitOf: ((flow: FlowRow) => number | undefined) | undefined = undefined;
+  readonly counters: FlowCounters = { dropped: 0, earlyDropped: 0 };
   private readonly ends = new Map<number, FlowEnd>();
   /** Those asked for lately, by the last bits of their hash. */
   private recent = NONE;
   private readonly expiries: Expiries<LiveFlow>;
-  private count = 0;
+  private readonly all: LiveFlow[] = [];
   private last = 0;
 
   constructor(private readonly core: KernelCore, private readonly netns: string) {
@@ -103,9 +105,21 @@ export class Conntrack {
     return state === undefined ? undefined : { original, reply, state, connection: undefined };
   }
 
-  /** The first packet made it. False when there are too many flows. */
+  /** Whether one more flow fits, perhaps in place of another. Probes neither fill nor empty the table of a copy. */
+  makeRoom(): boolean {
+    const { core, netns, all } = this;
+    const former = core.formerConnections && (core.formerConnections.flows.get(netns) ?? []);
+    if (!isFull(core, netns, (former ?? all).length)) return true;
+    if (former !== undefined) return findEvictable(core, netns, former, (row) => row) !== undefined;
+    const evicted = findEvictable(core, netns, all, ({ row }) => row);
+    if (evicted === undefined) return false;
+    this.counters.earlyDropped++;
+    this.expire(evicted);
+    return true;
+  }
+
+  /** The first packet made it. False when the namespace tracks nothing any more. */
   confirm({ original, reply, state, connection, mark = 0 }: NewFlow): boolean {
-    if (this.count >= FLOWS_MAX) return false;
     const { port } = this.core;
     const flow = ++this.last;
     const type = typeof original.source === 'number' ? 'FlowCreated' : 'Flow6Created';
@@ -120,11 +134,11 @@ export class Conntrack {
     const idleNs = this.idleLimitOf?.(row);
     const deadline = now + timeoutOf(row, false, idleNs);
     const live: LiveFlow = { row, since: now, deadline, promised: deadline, order: flow, over: false, ends,
-      connection, idleNs, mark };
+      connection, idleNs, mark, place: this.all.length };
     if (connection !== undefined) connection.flow = live;
     ends[0].flow = live;
     ends[1].flow = live;
-    this.count++;
+    this.all.push(live);
     this.expiries.begin(live);
     return true;
   }
@@ -160,7 +174,7 @@ export class Conntrack {
   close(): void {
     this.expiries.close();
     this.ends.clear();
-    this.count = 0;
+    this.all.length = 0;
   }
 
   private change(row: FlowRow, state: string, replied: boolean): void {
@@ -173,8 +187,11 @@ export class Conntrack {
     live.over = true;
     if (live.connection !== undefined) live.connection.flow = undefined;
     for (const end of live.ends) this.remove(end);
-    this.count--;
-    if (this.count === 0) this.close();
+    if (this.all[live.place] === live) {
+      const last = this.all.pop()!;
+      if (last !== live) this.all[last.place = live.place] = last;
+    }
+    if (this.all.length === 0) this.close();
     this.core.port.emit({ type: 'FlowExpired', netns: this.netns, flow: live.row.flow });
   }
 

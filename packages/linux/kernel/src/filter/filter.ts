@@ -138,7 +138,7 @@ export class Filter extends Tracker {
   private crossesTracked(frame: Frame, bridge: LinkRow): boolean {
     if (this.end !== undefined && !this.quoting) this.flows.seen(this.end, this.family.tcpFlags(frame));
     if (!this.admits(CROSSING, frame, bridge, bridge)) return false;
-    if (this.fresh !== undefined) this.flows.confirm(this.fresh);
+    if (this.fresh !== undefined && this.flows.makeRoom()) this.flows.confirm(this.fresh);
     return this.turnBack(frame);
   }
 
@@ -229,7 +229,9 @@ export class Filter extends Tracker {
     const { fresh } = this;
     if (fresh === undefined) return true;
     this.fresh = undefined;
-    if (this.flows.confirm(fresh)) return true;
+    if (this.flows.makeRoom() && this.flows.confirm(fresh)) return true;
+    this.flows.counters.dropped++;
+    this.core.log.warn('nf_conntrack: nf_conntrack: table full, dropping packet', this.core.port.now());
     this.core.drop(this.netns, 'flow-table-full', frame);
     return false;
   }

@@ -1,6 +1,6 @@
 // Tracked flows as `conntrack -L` and /proc/net/nf_conntrack print them.
 
-import { type FlowRow, PROTOCOL_NAMES, type Tuple, nameOf } from '@netreel/kernel';
+import { type FlowRow, PROTOCOL_NAMES, type Tuple, isAssured, nameOf } from '@netreel/kernel';
 import { SECOND } from '@netreel/sim';
 import { PROTOCOL, formatAddress } from '@netreel/wire';
 import type { NetView } from '../net-view.js';
@@ -11,7 +11,6 @@ export function flowLine(net: NetView, row: FlowRow, withFamily: boolean): strin
   const { protocol } = original;
   const isTcp = protocol === PROTOCOL.tcp;
   const name = protocol === PROTOCOL.icmpv6 ? 'icmpv6' : (nameOf(PROTOCOL_NAMES, protocol) ?? 'unknown');
-  const isAssured = isTcp ? replied && !state.startsWith('SYN') : state === 'STREAM';
   return [
     !withFamily ? '' : typeof original.source === 'number' ? 'ipv4     2' : 'ipv6     10',
     name.padEnd(8),
@@ -21,7 +20,7 @@ export function flowLine(net: NetView, row: FlowRow, withFamily: boolean): strin
     tupleText(original),
     replied ? '' : '[UNREPLIED]',
     tupleText(reply),
-    isAssured ? '[ASSURED]' : '',
+    isAssured(row) ? '[ASSURED]' : '',
     'mark=0',
   ]
     .filter((word) => word !== '')

@@ -1,6 +1,6 @@
 // The settings of /proc/sys/net that have an effect here. proc(5), Documentation/networking/ip-sysctl.rst.
 
-import { DEFAULT_TUNABLES, LINK_SYSCTLS, formatTunable, isEffectiveSysctl, isTunable, linkSysctl,
+import { DEFAULT_TUNABLES, LINK_SYSCTLS, canonicalSysctl, formatTunable, isEffectiveSysctl, isTunable, linkSysctl,
   parseLinkSysctl } from '@netreel/kernel';
 import { ipv6Groups } from '@netreel/wire';
 import type { NetView } from '../contract.js';
@@ -16,7 +16,10 @@ export function readSysctl(net: NetView, path: string): string | undefined {
   if (!path.startsWith(ROOT)) return undefined;
   const key = path.slice(ROOT.length);
   const namespace = net.namespace();
-  const dotted = `net.${key.replaceAll('/', '.')}`;
+  const dotted = canonicalSysctl(`net.${key.replaceAll('/', '.')}`);
+  if (key === 'netfilter/nf_conntrack_count') {
+    return String(net.gauges.flows()?.count ?? net.filter?.()?.flows.size ?? 0);
+  }
   if (isTunable(dotted)) return formatTunable(namespace.tunables, dotted);
   if (IP_FORWARD.includes(key)) return namespace.forwarding ? '1' : '0';
   const kept = isEffectiveSysctl(dotted) ? undefined : parseLinkSysctl(dotted);
@@ -39,8 +42,8 @@ export function readSysctl(net: NetView, path: string): string | undefined {
 export function listSysctl(net: NetView, folder: string): readonly string[] | undefined {
   switch (folder) {
     case '/proc/sys': return ['net'];
-    case '/proc/sys/net': return ['bridge', 'core', 'ipv4', 'ipv6'];
-    case '/proc/sys/net/bridge': case '/proc/sys/net/core':
+    case '/proc/sys/net': return ['bridge', 'core', 'ipv4', 'ipv6', 'netfilter', 'nf_conntrack_max'];
+    case '/proc/sys/net/bridge': case '/proc/sys/net/core': case '/proc/sys/net/netfilter':
     case '/proc/sys/net/ipv4/conf/all': case '/proc/sys/net/ipv4/conf/default':
       return tunablesBelow(`net.${folder.slice(ROOT.length).replaceAll('/', '.')}.`);
     case '/proc/sys/net/ipv4': return ['conf', 'ip_forward', 'neigh', ...tunablesBelow('net.ipv4.')];

@@ -9,6 +9,7 @@ import { cause as dockerRules } from './docker-rules.js';
 import { cause as expiredState } from './expired-state.js';
 import { cause as fault } from './fault.js';
 import { cause as firewall } from './firewall.js';
+import { cause as flowTable } from './flow-table.js';
 import { cause as forwardPolicy } from './forward-policy.js';
 import { cause as forwarding } from './forwarding.js';
 import { cause as hostAlias } from './host-alias.js';
@@ -59,6 +60,7 @@ export const CAUSES: readonly Cause[] = [
   expiredState,
   fault,
   firewall,
+  flowTable,
   forwardPolicy,
   forwarding,
   hostAlias,

@@ -15,6 +15,8 @@ import { endsOf, tunnelFix } from '../wireguard-ends.js';
 /** The headers of IP, UDP and WireGuard. */
 const WIREGUARD_BYTES = { ipv4: 60, ipv6: 80 };
 
+const MTU_PROBING = 'net.ipv4.tcp_mtu_probing';
+
 /** The site into which the router could not forward the packet. */
 function narrowSite({ reason, node, packet }: Loss, scene: Scene): SiteSpec | undefined {
   const { target } = packet.tunnel ?? packet;
@@ -96,10 +98,30 @@ const mtu: LossCause = (loss, scene) => {
   return {
     id: 'mtu',
     subject: [where, limit],
-    text: `small packets pass, but ${where} drops those that are larger than its MTU of ${limit} bytes${overhead}`,
+    text:
+      `small packets pass, but ${where} drops those that are larger than its MTU of ${limit} bytes${overhead}`
+      + probingText(loss, scene),
     fixes: rule === undefined ? [fix] : [fix, faultFix(scene, rule)],
   };
 };
+
+/** Names the sysctl by which the packet's sender gets through a black hole. */
+function probingText(loss: Loss, scene: Scene): string {
+  const sender = loss.packet.protocol !== 'tcp' ? undefined : loss.isReply ? serverOf(loss, scene) : loss.client;
+  const mode = sender && scene.kernel(sender.node)?.netns.get(sender.netns)?.tunables[MTU_PROBING];
+  return sender && mode
+    ? `; TCP gets through with smaller segments, because ${scene.nameOf(sender)} has ${MTU_PROBING}=${mode}`
+    : '';
+}
+
+/** Who has sent a reply, also from behind a published port. */
+function serverOf({ packet: { source, sourcePort }, node }: Loss, scene: Scene): Place | undefined {
+  const [holder] = scene.holders(source, node);
+  if (holder === undefined) return undefined;
+  const flows = [...(scene.kernel(holder.node)?.filters.get(holder.netns)?.flows.values() ?? [])];
+  const flow = flows.filter(({ original }) => original.target === source && original.targetPort === sourcePort).at(-1);
+  return flow === undefined ? holder : scene.holders(flow.reply.source, holder.node)[0];
+}
 
 /** Narrows the link by which the client sends. For a client on the internet it narrows the server's. */
 function endFix({ client, asked, packet, isReply, node }: Loss, scene: Scene, limit: number, fitting: number): Fix {

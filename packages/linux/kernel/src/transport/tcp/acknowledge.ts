@@ -83,6 +83,7 @@ function advance(connection: Connection, bytes: number): void {
   connection.counts.bytesAcked += bytes;
   connection.retries = 0;
   ack.hasAdvanced = true;
+  connection.mtuSearch?.onAdvance();
   let [firstAt, lastAt, hasRetransmission] = [-1, -1, false];
   while (sent.count > 0 && !after(sent.at(0).end, connection.una)) {
     const segment = sent.takeFirst();

@@ -24,6 +24,7 @@ import { DeliveryRate } from './delivery-rate.js';
 import { Ecn } from './ecn.js';
 import { Counts } from './info.js';
 import type { Secret } from './initial-sequence.js';
+import type { MtuSearch } from './mtu-search.js';
 import { STAMP_BYTES, optionBytes } from './options.js';
 import { Rack } from './rack.js';
 import { Ranges } from './ranges.js';
@@ -118,6 +119,7 @@ export class Connection implements Held {
   peerMss = MSS_DEFAULT;
   /** The payload of a full segment with timestamps, as `payloadBytes` last found it. */
   segmentBytes = MSS_DEFAULT;
+  mtuSearch: MtuSearch | undefined = undefined;
   finQueued = false;
   /** The number behind the FIN, once that is queued. */
   streamEnd = 0;
@@ -291,14 +293,20 @@ export class Connection implements Held {
 
   /** The largest payload of the next segment, with the options that it will have. It updates `segmentBytes`. */
   payloadBytes(): number {
-    const { layer, largestWindow, settings } = this;
-    const fits = layer.mtu(layer.find(this.remote)) - layer.headerBytes - TCP.LENGTH;
+    const { largestWindow } = this;
     const stampBytes = this.stamps ? STAMP_BYTES : 0;
-    const mss = Math.min(this.peerMss, fits, settings.segmentLimitBytes || Infinity) - stampBytes;
+    const mss = Math.min(this.pathSegmentBytes(), this.mtuSearch?.lowBytes ?? Infinity);
     // Two segments fit the peer's window, unless it is tiny.
     const byWindow = largestWindow > MSS_DEFAULT ? largestWindow >>> 1 : largestWindow || Infinity;
     this.segmentBytes = Math.max(1, Math.min(mss, Math.max(byWindow, PAYLOAD_BYTES_MIN)));
     return Math.max(1, this.segmentBytes + stampBytes - optionBytes(this));
+  }
+
+  /** The payload of a full segment with timestamps that the peer and the known MTU allow. */
+  pathSegmentBytes(): number {
+    const { layer, settings } = this;
+    const fits = layer.mtu(layer.find(this.remote)) - layer.headerBytes - TCP.LENGTH;
+    return Math.min(this.peerMss, fits, settings.segmentLimitBytes || Infinity) - (this.stamps ? STAMP_BYTES : 0);
   }
 
   get initialWindow(): number {

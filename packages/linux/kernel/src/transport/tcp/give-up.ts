@@ -35,6 +35,11 @@ export function isRetransmissionOver(connection: Connection): boolean {
   return connection.retries > 0 && now - connection.firstTimeoutAt >= nominalTimeNs(retriesOf(connection));
 }
 
+/** Whether the retransmissions have lasted for as long as net.ipv4.tcp_retries1 stands for: 3 s by default. */
+export function suspectsBlackHole({ retries, now, firstTimeoutAt, tunables, sendWindow }: Connection): boolean {
+  return retries > 0 && sendWindow > 0 && now - firstTimeoutAt >= nominalTimeNs(tunables['net.ipv4.tcp_retries1']);
+}
+
 /** Whether a closed window is probed no more. */
 export function isProbingOver(connection: Connection): boolean {
   return connection.probes >= retriesOf(connection) || patienceLeftNs(connection, connection.firstProbeAt) <= 0;

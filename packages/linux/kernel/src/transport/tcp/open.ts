@@ -6,6 +6,7 @@ import { TCP_FLAG } from '@netreel/wire';
 import type { Tunables } from '../../tunables.js';
 import { MSS_DEFAULT, type Connection } from './connection.js';
 import { negotiateEcn, requestEcn } from './ecn.js';
+import { MtuSearch } from './mtu-search.js';
 import { initialSequence, stampOffset } from './initial-sequence.js';
 import { STAMP_BYTES } from './options.js';
 import { SHIFT_MAX } from './receive-window.js';
@@ -64,6 +65,7 @@ export function takeSyn(connection: Connection, segment: Segment): void {
 
 function takeOptions(connection: Connection, segment: Segment, { mss, sack, scale, stamps }: AgreedOptions): void {
   connection.peerMss = mss;
+  if (connection.tunables['net.ipv4.tcp_mtu_probing'] > 1) connection.mtuSearch = new MtuSearch(connection);
   connection.sack = sack;
   connection.stamps = stamps;
   connection.recentStamp = segment.options.stamp;

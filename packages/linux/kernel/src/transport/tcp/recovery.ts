@@ -105,12 +105,22 @@ function enterCwr(connection: Connection): void {
 /** RFC 3168 section 6.1.2: the marks and losses of one window shrink it once. */
 export function enterRecovery(connection: Connection): void {
   const { recovery } = connection;
+  if (recovery.phase !== 'cwr' && connection.mtuSearch?.explainsLoss() === true) return repairProbe(connection);
   forgetIdleStamp(connection);
   beginUndo(connection);
   recovery.isConfirmed = recovery.phase === 'cwr' || connection.ack.echoesMark;
   if (recovery.phase === 'cwr') connection.congestion.onLossWhileReducing?.(connection);
   else beginReduction(connection, 'loss');
   recovery.phase = 'recovery';
+}
+
+/** RFC 4821 section 7.6.2: the window stays, and makes room for the second piece of the probe. */
+function repairProbe(connection: Connection): void {
+  const { recovery } = connection;
+  connection.cwnd++;
+  connection.undo.isPossible = recovery.isTimeoutInDoubt = false;
+  recovery.phase = 'loss';
+  recovery.high = connection.nxt;
 }
 
 function beginReduction(connection: Connection, signal: 'loss' | 'mark'): void {

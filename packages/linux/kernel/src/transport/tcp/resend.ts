@@ -36,6 +36,7 @@ export function retransmitSegment(connection: Connection, place: number, isProbe
   const windowBytes = distance(plus(connection.una, connection.sendWindow), segment.start);
   // The first segment probes a window that the peer has taken back.
   if (windowBytes <= 0 && place > 0) return false;
+  connection.mtuSearch?.onRetransmit(segment.start);
   const mostBytes = windowBytes > 0 ? Math.min(fullBytes, windowBytes) : fullBytes;
   if (payloadOf(connection, segment) > mostBytes) sent.split(place, plus(segment.start, mostBytes));
   while (mayJoinNext(connection, place, mostBytes)) sent.join(place);

@@ -3,7 +3,15 @@
 
 import { TCP_FLAG } from '@netreel/wire';
 import type { Connection } from './connection.js';
-import { isHandshakeOver, isProbingOver, isRetransmissionOver, probeDelayNs, retryDelayNs } from './give-up.js';
+import {
+  isHandshakeOver,
+  isProbingOver,
+  isRetransmissionOver,
+  probeDelayNs,
+  retryDelayNs,
+  suspectsBlackHole,
+} from './give-up.js';
+import { MtuSearch } from './mtu-search.js';
 import { markOverdue } from './rack.js';
 import { enterLoss, enterRecovery } from './recovery.js';
 import { resendLost, retransmitSegment } from './resend.js';
@@ -62,6 +70,10 @@ function timeout(connection: Connection): void {
   if (isRetransmissionOver(connection)) return connection.end('ETIMEDOUT');
   if (connection.retries === 0) connection.firstTimeoutAt = connection.side.core.port.now();
   connection.counts.timeouts++;
+  if (connection.tunables['net.ipv4.tcp_mtu_probing'] > 0 && suspectsBlackHole(connection)) {
+    connection.mtuSearch?.halve();
+    connection.mtuSearch ??= new MtuSearch(connection);
+  }
   // A receiver that has taken back its window loses nothing on the way: one segment asks.
   if (connection.sendWindow > 0) enterLoss(connection);
   else connection.sent.lose(connection.sent.at(0));
@@ -82,7 +94,7 @@ function reorderingDue(connection: Connection): void {
   if (ack.lost > 0) {
     if (recovery.phase !== 'recovery') {
       enterRecovery(connection);
-      congestion.onTimedLoss?.(connection);
+      if (recovery.isReducing) congestion.onTimedLoss?.(connection);
     }
     resendLost(connection);
   }

@@ -90,6 +90,12 @@ function tryBurst(connection: Connection, segmentBytes: number, fullSegments: nu
   if (inFlight >= cwnd) return 'congestion';
   const room = windowRoom(connection);
   if (nextLength(connection, segmentBytes) > room) return 'window';
+  const probe = connection.mtuSearch?.nextProbe(room);
+  if (probe === 'wait') return 'congestion';
+  if (probe !== undefined) {
+    sendBurst(connection, probe, probe);
+    return 'none';
+  }
   const { recordBytes } = connection.sendBuffer;
   const isLast = connection.finQueued || recordBytes < connection.unsentBytes;
   if (recordBytes > segmentBytes) {

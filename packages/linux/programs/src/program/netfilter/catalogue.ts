@@ -4,6 +4,7 @@ import type { Program } from '@netreel/process';
 import { instant } from '../../at-once.js';
 import { ufw } from '../ufw/ufw.js';
 import { conntrack } from './conntrack.js';
+import { dmesg } from './dmesg.js';
 import { ipset } from './ipset.js';
 import { iptables } from './iptables.js';
 import { ipvsadm } from './ipvsadm.js';
@@ -13,6 +14,7 @@ import { iptablesRestore, iptablesSave } from './save.js';
 /** By name. `iptables-legacy` and `iptables-nft` are the same program here. */
 export const netfilterPrograms: readonly (readonly [string, Program])[] = [
   ['conntrack', instant(conntrack)],
+  ['dmesg', instant(dmesg)],
   ['ipset', ipset],
   ['nft', nft],
   ['ufw', ufw],

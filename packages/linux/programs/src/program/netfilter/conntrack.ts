@@ -12,6 +12,7 @@ const LONG: Readonly<Record<string, string>> = {
   'delete': 'D',
   'flush': 'F',
   'count': 'C',
+  'stats': 'S',
   'version': 'V',
   'src': 's',
   'orig-src': 's',
@@ -55,15 +56,15 @@ export function conntrack(sys: Sys, argv: readonly string[]): number {
     if (exitCode === 2) sys.stderr("Try `conntrack -h' or 'conntrack --help' for more information.\n");
     return exitCode;
   };
-  const options = parseOptions(argv, 'LDFCVngj', 'sdrqpfo12345', true, LONG);
-  const verbs = typeof options === 'string' ? [] : [...'LDFCV'].filter((letter) => options.flags.has(letter));
+  const options = parseOptions(argv, 'LDFCSVngj', 'sdrqpfo12345', true, LONG);
+  const verbs = typeof options === 'string' ? [] : [...'LDFCSV'].filter((letter) => options.flags.has(letter));
   if (
     typeof options === 'string'
     || verbs.length !== 1
     || options.rest.some((word) => word !== 'conntrack')
     || (options.values.get('o') ?? 'extended') !== 'extended'
   ) {
-    return say(`"${argv.slice(1).join(' ')}" is not simulated; -L, -D, -F and -C are`, 2);
+    return say(`"${argv.slice(1).join(' ')}" is not simulated; -L, -D, -F, -C and -S are`, 2);
   }
   const [verb] = verbs;
   const selects = selectorOf(options);
@@ -71,6 +72,14 @@ export function conntrack(sys: Sys, argv: readonly string[]): number {
   const { net } = sys;
   if (verb !== 'V' && net.filter === undefined) {
     return say('Operation failed: sorry, you must be root or get CAP_NET_ADMIN capability to do this', 1);
+  }
+  if (verb === 'S') {
+    const { dropped = 0, earlyDropped = 0 } = net.gauges.flows() ?? {};
+    sys.stdout(
+      `cpu=0   \tfound=0 invalid=0 insert=0 insert_failed=0 drop=${dropped} early_drop=${earlyDropped} error=0 `
+        + 'search_restart=0 \n',
+    );
+    return 0;
   }
   const rows = [...(net.filter?.()?.flows.values() ?? [])].filter(selects);
   if (verb === 'V' || verb === 'C') {
