@@ -9,6 +9,8 @@ export interface LinkSpec {
   readonly queue?: LinkQueue;
   /** A packet that finds more than this in the queue is marked, if it is capable of ECN. */
   readonly ecnThreshold?: QueueLength;
+  /** A token bucket before the queue drops what exceeds it. */
+  readonly policer?: { readonly bitsPerSecond: number; readonly burstBytes: number };
   /** Of a link with two ends in a lab with switches. Elsewhere a pair of hosts has the latency. */
   readonly latencyNs?: number;
   /** In addition to the latency. */

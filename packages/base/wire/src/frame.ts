@@ -12,6 +12,8 @@ export interface FrameRange {
 /** What a socket has waiting in its own host. */
 interface Account {
   readonly queuedBytes: number;
+  /** The qdisc fq that its frames have met. */
+  pacer: { readonly isPacing: boolean } | undefined;
   /** The frame enters or leaves a queue. */
   charge(frame: Frame, sign: 1 | -1): void;
   /** The frame enters a queue for a known time. */
@@ -57,6 +59,10 @@ export class Frame {
   account: Account | undefined = undefined;
   /** The datagrams of one send with UDP_SEGMENT share a number above 0. It never leaves the host. */
   batch = 0;
+  /** The firewall's mark, from POSTROUTING to the qdiscs of the same namespace. */
+  mark = 0;
+  /** The link whose ingress has redirected it to an ifb device; 0 for none. */
+  redirectedFrom = 0;
   /** `buffer` again, for access to whole words. */
   readonly view: DataView;
 
@@ -115,7 +121,7 @@ export class FramePool {
     frame.segmentBytes = 0;
     frame.sender = '';
     frame.transit = undefined;
-    frame.batch = 0;
+    frame.batch = frame.mark = frame.redirectedFrom = 0;
     this.#taken++;
     return frame;
   }

@@ -69,7 +69,7 @@ export const isNoise = ({ from, lost }: Pick<Flow, 'from' | 'lost'>): boolean =>
 
 /** Queues drop packets to slow their senders down, a lossy link was asked to, and TCP discards duplicates. */
 export const isRoutineLoss = (reason: string): boolean =>
-  ['queue-full', 'queue-delay', 'link-loss', 'out-of-window', 'old-timestamp'].includes(reason);
+  reason.startsWith('queue-') || ['policed', 'link-loss', 'out-of-window', 'old-timestamp'].includes(reason);
 
 /** Whether packets of a moment are still being re-executed. Those of a live lab always lag a little. */
 export const isAwaited = (knownUntil: number, moment: number): boolean =>

@@ -113,6 +113,8 @@ export interface Device {
   transmit(frame: Frame): void;
   /** A complete Ethernet frame arrives at this device from its other side. */
   receive(frame: Frame): void;
+  /** A frame that its ingress qdisc had taken goes on. */
+  resume?(frame: Frame): void;
   /** The ipvlan device in mode l3s that stands on this one and has `address`. */
   upperOf?(address: Address): IpvlanDevice | undefined;
   /** The device is being deleted: cancel timers, let go of peers. */

@@ -13,6 +13,7 @@ export type DropReason =
   | 'no-private-key' | 'wrong-public-key' | 'wrong-preshared-key' | 'unknown-peer'
   | 'filtered' | 'flow-table-full' | 'no-real-server' | 'no-association' | 'bad-esp'
   | 'filtered-by-chance' | 'qdisc-loss' | 'qdisc-deleted' | 'queue-delay' | 'link-loss' | 'link-outage'
+  | 'policed' | 'queue-early-drop'
   | 'not-encrypted' | 'ipvlan-private' | 'bad-control-message'
   | 'device-gone' | 'fault';
 

@@ -73,6 +73,11 @@ export const kernelEvents = defineRecords({
     number: 2827,
     fields: { ...QDISC, priority: 'int', etherType: 'int', table: 'int', node: 'int', band: 'int', keys: 'text' },
   },
+  /** What the filter that was just added has besides. See FilterExtension. */
+  TrafficFilterExtended: { number: 3201, fields: { ...QDISC, priority: 'int', node: 'int', extension: 'json' } },
+  /** The class `band` of htb is new or changed. `parent` is the class above it, or 0. `options` in tc's words. */
+  TrafficClassSet: { number: 3202, fields: { ...QDISC, band: 'int', parent: 'int', options: 'text' } },
+  TrafficClassDeleted: { number: 3203, fields: { ...QDISC, band: 'int' } },
   TrafficFilterDeleted: { number: 2828, fields: { ...QDISC, priority: 'int', node: 'int' } },
   /** `state` as in `ip neigh`: INCOMPLETE REACHABLE STALE DELAY PROBE FAILED PERMANENT. `mac` 0 while unknown. */
   NeighbourChanged: { number: 57, fields: { link: 'int', address: 'ipv4', mac: 'mac', state: 'text' } },

@@ -49,6 +49,7 @@ export function evolveKernel(tables: KernelTables, event: KernelEvent): void {
     case 'RoutingRuleAdded': case 'RoutingRuleDeleted': case 'PolicyRouteAdded': case 'PolicyRouteDeleted':
       return evolvePolicy(tables.netns.get(event.netns), event);
     case 'QdiscAdded': case 'QdiscChanged': case 'QdiscDeleted': case 'TrafficFilterAdded': case 'TrafficFilterDeleted':
+    case 'TrafficFilterExtended': case 'TrafficClassSet': case 'TrafficClassDeleted':
       return evolveQdiscs(tables.netns.get(event.netns), event);
     case 'RouteAdded': addRoute(tables, event); return;
     case 'RouteMetricsSet': case 'Route6MetricsSet': return evolveRouteMetrics(tables.netns.get(event.netns), event);

@@ -6,7 +6,7 @@ import type { ChainRow, FlowRow, IpVersion, RuleRow } from './filter/tables.js';
 import type { RuleCounters } from './filter/trail.js';
 import type { Kernel } from './kernel.js';
 import type { KernelMessage } from './log.js';
-import type { QdiscCounters } from './qdisc/discipline.js';
+import type { QdiscCounters, QdiscDetails } from './qdisc/discipline.js';
 import type { LinkRow } from './tables.js';
 import type { TcpDiagnostics } from './transport/tcp-diagnostics.js';
 import type { WireguardDevice } from './wireguard/device.js';
@@ -26,6 +26,7 @@ interface WireguardState {
 /** A reading is undefined where nothing has been counted. */
 export interface Gauges {
   qdisc(link: LinkRow, handle: number): Readonly<QdiscCounters> | undefined;
+  qdiscDetails(link: LinkRow, handle: number): QdiscDetails | undefined;
   /** Of a rule, or of a built-in chain's policy. */
   rule(version: IpVersion, row: RuleRow | ChainRow): Readonly<RuleCounters> | undefined;
   /** The link must be a WireGuard device. */
@@ -47,6 +48,7 @@ export function gaugesOf(kernel: Kernel, netns: string): Gauges {
   const stack = kernel.stacks.get(netns);
   return {
     qdisc: ({ index }, handle) => kernel.devices.get(index)?.queue?.countersOf(handle),
+    qdiscDetails: ({ index }, handle) => kernel.devices.get(index)?.queue?.detailsOf(handle),
     rule: (version, row) => (version === 4 ? stack?.filter : stack?.filter6)?.rules.countersOf(row),
     wireguard: ({ index }) => kernel.devices.get(index) as WireguardDevice | undefined,
     learntMtu: (target) => stack?.routes?.learntMtu(target),

@@ -62,6 +62,7 @@ const TABLE = {
     hasOperState: false,
     hasSpeed: false,
   },
+  ifb: { ...USUAL, carrier: 'always', driver: 'ifb', flags: ['BROADCAST'], hasOperState: false, hasSpeed: false },
 } satisfies Record<string, LinkTraits>;
 
 /** `LinkAdded` records these names, so they never change. */
@@ -72,7 +73,7 @@ export const LINK_KINDS: Readonly<Record<LinkKind, LinkTraits>> = TABLE;
 
 /** Whether a link resolves its neighbours' MACs; false for Linux's IFF_NOARP. */
 export function hasArp({ kind, base }: { readonly kind: LinkKind; readonly base: { readonly mode: string } }): boolean {
-  return kind === 'ipvlan' ? base.mode === 'l2' : hasLinkLayer({ kind });
+  return kind === 'ipvlan' ? base.mode === 'l2' : kind !== 'ifb' && hasLinkLayer({ kind });
 }
 
 /** False for Linux's ARPHRD_NONE, which `ip` shows as `link/none`. */

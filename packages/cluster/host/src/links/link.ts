@@ -1,7 +1,7 @@
-// One direction of a link: random loss, then a qdisc of the router's kernel, then the line.
+// One direction of a link: random loss, then a policer, then a qdisc of the router's kernel, then the line.
 
-import { type Discipline, type DropReason, type Kernel, type QueueOwner, leafQdisc } from '@netreel/kernel';
-import { type LinkSpec, type Machine, NEVER, type RandomStream, type SimTime } from '@netreel/sim';
+import { Bucket, type Discipline, type DropReason, type Kernel, type QueueOwner, leafQdisc } from '@netreel/kernel';
+import { type LinkSpec, type Machine, NEVER, type RandomStream, SECOND, type SimTime } from '@netreel/sim';
 import { markCongestion, type Frame } from '@netreel/wire';
 import { strayNs } from '../fault/distribution.js';
 import { describeLink } from './paths.js';
@@ -44,6 +44,7 @@ function valuesOf({ bitsPerSecond: rate, delayNs, lossPpm }: LinkSpec, origin: S
 export class Link implements QueueOwner {
   readonly place: string;
   private readonly qdisc: Discipline;
+  private readonly policer: Bucket | undefined;
   private values: LinkValues;
   private readonly random: RandomStream;
   private isBusy = false;
@@ -56,6 +57,13 @@ export class Link implements QueueOwner {
   ) {
     this.place = describeLink(spec);
     this.qdisc = leafQdisc(this, spec.queue);
+    const { policer } = spec;
+    this.policer =
+      policer
+      && new Bucket({
+        bytesPerSecond: policer.bitsPerSecond / 8,
+        depthNs: Math.floor((policer.burstBytes * SECOND) / (policer.bitsPerSecond / 8)),
+      });
     this.values = valuesOf(spec, owner.traceOrigin);
     this.random = machine.random(`link/${this.place}`);
   }
@@ -69,6 +77,7 @@ export class Link implements QueueOwner {
     const lossPpm = valueAt(losses, now - origin);
     if (lossPpm >= PPM || (isFrozen && isStalled(bitsPerSecond, now - origin))) return this.lose(frame, 'link-outage');
     if (lossPpm > 0 && this.random.chance(lossPpm, PPM)) return this.lose(frame, 'link-loss');
+    if (!isFrozen && this.policer?.admits(frame.length, now) === false) return this.lose(frame, 'policed');
     if (isFrozen || bitsPerSecond === undefined) return this.propagate(frame);
     if (this.isAboveThreshold()) markCongestion(frame);
     this.qdisc.put(frame, now);

@@ -26,6 +26,7 @@ const NETWORK_CHANGES: ReadonlySet<string> = new Set<KernelEvent['type']>([
   'RouteDeleted',
   'QdiscAdded',
   'QdiscChanged',
+  'TrafficClassSet',
   'PolicySet',
   'RuleAppended',
   'RuleInserted',

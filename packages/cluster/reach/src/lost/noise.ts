@@ -12,6 +12,7 @@ export const DELIBERATE: ReadonlySet<string> = new Set<Loss['reason']>([
   'filtered',
   'filtered-by-chance',
   'qdisc-loss',
+  'policed',
   'link-loss',
   'link-outage',
 ]);

@@ -43,5 +43,8 @@ function caveatsOf(link: LinkSpec): string[] {
   if (typeof lossPpm === 'object' || typeof bitsPerSecond === 'object') {
     return [`${describeLink(link)} changes over time, and was tried as it is at this moment`];
   }
-  return lossPpm > 0 ? [`${describeLink(link)} loses ${lossPpm / 10_000}% of its packets`] : [];
+  return [
+    ...(lossPpm > 0 ? [`${describeLink(link)} loses ${lossPpm / 10_000}% of its packets`] : []),
+    ...(link.policer ? [`${describeLink(link)} drops what exceeds ${link.policer.bitsPerSecond / 1e6} Mbit/s`] : []),
+  ];
 }

@@ -35,7 +35,8 @@ export class PastInterfaces implements NetView {
     };
     return { qdisc: uncounted(undefined), rule: uncounted(undefined), learntMtu: () => undefined,
       restOfFlow: uncounted(0), restOfConnection: uncounted(0), wireguard: uncounted(undefined),
-      tcp: uncounted(undefined), flows: uncounted(undefined), messages: uncounted(undefined) };
+      tcp: uncounted(undefined), flows: uncounted(undefined), messages: uncounted(undefined),
+      qdiscDetails: uncounted(undefined) };
   }
 
   get linkLocal(): boolean {

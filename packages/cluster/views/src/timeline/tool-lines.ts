@@ -1,5 +1,6 @@
 // What the events of `tc`, `ip rule` and `ip route` with a table or metrics say, as the commands that cause them.
 
+import { type FilterExtension, describeFilterExtension } from '@netreel/kernel';
 import {
   type RouteMetricsRow,
   type RoutingRuleRow,
@@ -65,5 +66,15 @@ export const TOOL_LINES: Readonly<Record<string, Telling>> = {
       'filter add parent',
       `prio ${Number(fields['priority'])} u32 match ${String(fields['keys'])} flowid :${hex(fields['band'])}`,
     ),
+  TrafficFilterExtended: (fields, names) =>
+    tc(
+      fields,
+      names,
+      'filter change parent',
+      `prio ${Number(fields['priority'])} ${describeFilterExtension(fields['extension'] as FilterExtension)}`,
+    ),
+  TrafficClassSet: (fields, names) =>
+    tc(fields, names, 'class replace parent', `classid :${hex(fields['band'])} htb ${String(fields['options'])}`),
+  TrafficClassDeleted: (fields, names) => tc(fields, names, 'class del parent', `classid :${hex(fields['band'])}`),
   TrafficFilterDeleted: (fields, names) => tc(fields, names, 'filter del parent', `prio ${Number(fields['priority'])}`),
 };

@@ -160,7 +160,7 @@ export function topologyKeys({ nodes, underlay, shortcuts }: LabSpec): Keys {
 
 /** Only a scenario's text has the file of a trace, so such a link is left out, and reported. */
 function linkKeys(link: LinkSpec): Keys[] {
-  const { from, to, bitsPerSecond, queue, ecnThreshold, latencyNs, delayNs, jitterNs, lossPpm } = link;
+  const { from, to, bitsPerSecond, queue, ecnThreshold, policer, latencyNs, delayNs, jitterNs, lossPpm } = link;
   if (typeof bitsPerSecond === 'object' || typeof delayNs === 'object' || typeof lossPpm === 'object') return [];
   const fixedNs = latencyNs ?? delayNs;
   return [
@@ -171,6 +171,7 @@ function linkKeys(link: LinkSpec): Keys[] {
       'bandwidth': bitsPerSecond && `${bitsPerSecond}bit`,
       'queue': queueText(queue),
       'ecn-threshold': queueText(ecnThreshold),
+      'police': policer && { rate: `${policer.bitsPerSecond}bit`, burst: `${policer.burstBytes}B` },
       'jitter': jitterNs && writeDuration(jitterNs),
       'loss': lossPpm === undefined ? undefined : `${lossPpm / 10_000}%`,
     },

@@ -181,6 +181,13 @@ export interface UnderlayOptions {
     readonly queue?: string | number;
     /** Marks packets with ECN while the queue holds more than so many packets, or a size such as 30kB. */
     readonly 'ecn-threshold'?: string | number;
+    /** A token bucket before the queue, which drops what exceeds it and delays nothing. */
+    readonly police?: {
+      /** The rate at which the bucket fills. */
+      readonly rate: string;
+      /** The size of the bucket, such as 100kB. */
+      readonly burst: string;
+    };
     /** The share of packets that it loses at random. */
     readonly loss?: string;
     /** The delay varies evenly by up to this much either way; packets keep their order. */

@@ -130,6 +130,7 @@ export class LinkReader {
       bitsPerSecond: bandwidth,
       queue,
       ecnThreshold: entry['ecn-threshold'],
+      policer: entry.police && { bitsPerSecond: entry.police.rate, burstBytes: entry.police.burst },
       latencyNs,
       delayNs,
       lossPpm: loss,
@@ -196,6 +197,7 @@ export class LinkReader {
     if (queue && bitsPerSecond === undefined) return 'a queue needs a bandwidth, or a trace with a rate';
     if (ecnThreshold && bitsPerSecond === undefined) return 'ecn-threshold needs a bandwidth, or a trace with a rate';
     const frameBytes = this.underlay.mtu + ETHERNET.LENGTH;
+    if (link.policer && link.policer.burstBytes < frameBytes) return `a burst must hold a frame of ${frameBytes}B`;
     if (ecnThreshold && !isReachable(ecnThreshold, queue, frameBytes))
       return 'the queue is full before it passes ecn-threshold';
     return queue?.kind === 'bfifo' && queue.limit < frameBytes

@@ -42,6 +42,13 @@ const ecnThreshold = text.transform(
     ?? refuse(context, `${JSON.stringify(given)} is not a queue's length; expected ${LENGTHS.replace(',', ' or')}`),
 );
 
+const burst = text.transform((given, context): number => {
+  const bytes = readSize(plainSpelling(given));
+  return typeof bytes === 'number' && bytes <= QUEUE_BYTES_MAX
+    ? bytes
+    : refuse(context, `${JSON.stringify(given)} is not a burst; expected a size up to ${QUEUE_BYTES_MAX / 1e6}MB`);
+});
+
 export const linkShape = z
   .strictObject({
     'between': z
@@ -58,6 +65,13 @@ export const linkShape = z
     'ecn-threshold': ecnThreshold
       .optional()
       .describe('Marks packets with ECN while the queue holds more than so many packets, or a size such as 30kB'),
+    'police': z
+      .strictObject({
+        rate: bandwidth.describe('The rate at which the bucket fills'),
+        burst: burst.describe('The size of the bucket, such as 100kB'),
+      })
+      .optional()
+      .describe('A token bucket before the queue, which drops what exceeds it and delays nothing'),
     'loss': share.optional().describe('The share of packets that it loses at random'),
     'jitter': duration
       .optional()

@@ -2,6 +2,7 @@
 
 import type { Mac } from '@netreel/wire';
 import { DummyDevice } from '../device/dummy.js';
+import { IfbDevice } from '../device/ifb.js';
 import { IpvlanDevice, type IpvlanFlag, type IpvlanMode } from '../device/ipvlan.js';
 import { LoopbackDevice } from '../device/loopback.js';
 import { MacvlanDevice, type MacvlanMode } from '../device/macvlan.js';
@@ -32,7 +33,8 @@ export interface VlanSpec {
   readonly number: number;
 }
 
-export interface DummySpec { readonly netns: string; readonly name: string; readonly mac?: Mac }
+/** A link without another end: a dummy, or with `kind` an ifb device. */
+export interface DummySpec { readonly netns: string; readonly name: string; readonly mac?: Mac; readonly kind?: 'ifb' }
 
 const VLAN_NUMBER_MAX = 4094;
 
@@ -107,6 +109,7 @@ export function addVlan(kernel: Kernel, spec: VlanSpec): LinkRow | Refused {
 export function addDummy(kernel: Kernel, spec: DummySpec): LinkRow | Refused {
   const refusal = nameRefusal(kernel, spec.netns, spec.name) ?? macRefusal(spec.mac);
   if (refusal !== undefined) return refusal;
-  return createLink(kernel, { netns: spec.netns, name: spec.name, kind: 'dummy', mac: spec.mac ?? randomMac(kernel),
-    mtu: ETHERNET_MTU }, (row, stack) => new DummyDevice(kernel, row, stack));
+  const { netns, name, kind = 'dummy' } = spec;
+  return createLink(kernel, { netns, name, kind, mac: spec.mac ?? randomMac(kernel), mtu: ETHERNET_MTU },
+    (row, stack) => new (kind === 'ifb' ? IfbDevice : DummyDevice)(kernel, row, stack));
 }

@@ -5,6 +5,7 @@ import type { Stack } from '../contract.js';
 import { BridgeDevice } from '../device/bridge.js';
 import type { NetDevice } from '../device/device.js';
 import { DummyDevice } from '../device/dummy.js';
+import { IfbDevice } from '../device/ifb.js';
 import { IpvlanDevice } from '../device/ipvlan.js';
 import { MacvlanDevice } from '../device/macvlan.js';
 import { NicDevice } from '../device/nic.js';
@@ -158,6 +159,8 @@ function deviceFor(kernel: Kernel, row: LinkRow, stack: Stack, settings: DeviceS
     }
     case 'wireguard':
       return new WireguardDevice(kernel, row, stack);
+    case 'ifb':
+      return new IfbDevice(kernel, row, stack);
     default:
       return new DummyDevice(kernel, row, stack);
   }

@@ -1,13 +1,25 @@
-// `tc qdisc` and `tc filter`, with the refusals of Linux's sch_api and cls_api.
+// `tc qdisc`, `tc class` and `tc filter`, with the refusals of Linux's sch_api and cls_api.
 
+import type { Json } from '@netreel/sim';
 import type { NetDevice } from '../device/device.js';
 import type { KernelEvent } from '../events.js';
 import type { Kernel } from '../kernel.js';
+import { parseHtbClass } from '../qdisc/htb-options.js';
 import { parseQdisc } from '../qdisc/options.js';
 import { DeviceQueue } from '../qdisc/queue.js';
-import { type QdiscRow, type U32Key, bandsOf } from '../qdisc/tables.js';
+import {
+  type FilterExtension,
+  HTB_LEVELS,
+  INGRESS,
+  type QdiscRow,
+  type TrafficAction,
+  type U32Key,
+  bandsOf,
+  depthOf,
+  isLeafClass,
+} from '../qdisc/tables.js';
 import { formatU32Key } from '../qdisc/u32.js';
-import type { Refused } from '../refusal.js';
+import { FILE_EXISTS, type Refused, netlinkRefusal } from '../refusal.js';
 import type { LinkRow } from '../tables.js';
 
 /** A qdisc as a command names it. `parent` is 0 for the root; `handle` 0 and `kind` '' leave these open. */
@@ -19,9 +31,18 @@ export interface QdiscSpec {
   readonly options: readonly string[];
 }
 
-/** A u32 filter. `qdisc` 0 is the root; `priority` 0 is the next free one, or in a deletion every one. */
-export interface TrafficFilterSpec {
+/** A class of htb. `qdisc` 0 is the root. */
+export interface TrafficClassSpec {
   readonly qdisc: number;
+  readonly band: number;
+  readonly parent: number;
+  readonly options: readonly string[];
+}
+
+/** `qdisc` 0 is the root; `priority` and `node` 0 are the next free ones. The kernel numbers the actions. */
+export interface TrafficFilterSpec extends FilterExtension {
+  readonly qdisc: number;
+  readonly node: number;
   readonly priority: number;
   readonly etherType: number;
   readonly band: number;
@@ -34,8 +55,15 @@ const FIRST_PRIORITY = 0xc000;
 const FIRST_U32 = 0x800;
 const QDISCS_MAX = 64;
 const FILTERS_MAX = 1024;
+const CLASSES_MAX = 1024;
+const NO_ENTRY = netlinkRefusal('ENOENT');
+const INVALID = netlinkRefusal('EINVAL');
 
 const refusal = (text: string): Refused => ({ refused: `Error: ${text}.` });
+
+const isClassful = ({ settings }: QdiscRow): boolean => settings.kind === 'htb' || bandsOf(settings) > 0;
+const isIngress = ({ parent, band }: Pick<QdiscSpec, 'parent' | 'band'>): boolean =>
+  parent === INGRESS.parent && band === INGRESS.band;
 
 /** The commands of tc for one kernel. */
 export class TrafficControl {
@@ -47,6 +75,7 @@ export class TrafficControl {
     const { parent, band, kind, options } = spec;
     const flaw = parseQdisc(kind, options);
     if (typeof flaw === 'string') return { refused: flaw };
+    if ((kind === 'ingress') !== isIngress(spec)) return INVALID;
     const rows = this.rowsOf(link);
     const old = this.qdiscAt(rows, spec);
     if (old !== undefined && 'refused' in old) return old;
@@ -56,6 +85,7 @@ export class TrafficControl {
     }
     const words = { netns: link.netns, link: link.index, options: options.join(' ') };
     if (isMeant && old.settings.kind === kind) {
+      if (kind === 'htb') return refusal('Change operation not supported by specified qdisc');
       return this.apply(link, { type: 'QdiscChanged', ...words, handle: old.handle });
     }
     if (isMeant && (verb === 'change' || spec.handle !== 0)) return refusal('Invalid qdisc name');
@@ -83,6 +113,34 @@ export class TrafficControl {
     return old === undefined ? refusal('Cannot delete qdisc with handle of zero') : this.remove(link, old);
   }
 
+  setClass(link: LinkRow, verb: 'add' | 'change' | 'replace', spec: TrafficClassSpec): Refused | undefined {
+    const row = this.qdiscNamed(link, spec.qdisc);
+    if (row === undefined) return NO_ENTRY;
+    if (row.settings.kind !== 'htb') return { refused: 'RTNETLINK answers: Operation not supported' };
+    const flaw = parseHtbClass(spec.options, row.settings);
+    if (typeof flaw === 'string') return { refused: flaw };
+    const { classes = [], handle } = row;
+    const { band } = spec;
+    const old = classes.find((each) => each.band === band);
+    if (old === undefined ? verb === 'change' : verb === 'add') return old === undefined ? NO_ENTRY : FILE_EXISTS;
+    // Linux puts a class at the top if its parent does not exist.
+    const parent = old?.parent ?? classes.find((each) => each.band === spec.parent)?.band ?? 0;
+    if (band === 0 || depthOf(classes, parent) >= HTB_LEVELS) return INVALID;
+    if (!old && classes.length >= CLASSES_MAX) return refusal(`A simulated qdisc has at most ${CLASSES_MAX} classes`);
+    const place = { netns: link.netns, link: link.index, handle };
+    return this.apply(link, { type: 'TrafficClassSet', ...place, band, parent, options: spec.options.join(' ') });
+  }
+
+  deleteClass(link: LinkRow, qdisc: number, band: number): Refused | undefined {
+    const row = this.qdiscNamed(link, qdisc);
+    if (row?.classes?.some((each) => each.band === band) !== true) return NO_ENTRY;
+    if (!isLeafClass(row, band) || row.filters.some((each) => each.band === band && each.major === undefined)) {
+      return refusal('HTB class in use');
+    }
+    const place = { netns: link.netns, link: link.index, handle: row.handle };
+    return this.apply(link, { type: 'TrafficClassDeleted', ...place, band });
+  }
+
   addFilter(link: LinkRow, spec: TrafficFilterSpec): Refused | undefined {
     const row = this.classifier(link, spec.qdisc);
     if ('refused' in row) return row;
@@ -95,18 +153,23 @@ export class TrafficControl {
     if (last !== undefined && last.etherType !== etherType) {
       return refusal('Protocol mismatch for filter with specified priority');
     }
-    return this.apply(link, {
-      type: 'TrafficFilterAdded',
-      netns: link.netns,
-      link: link.index,
-      handle,
-      priority,
-      etherType,
-      table: last?.table ?? Math.max(FIRST_U32, ...filters.map(({ table }) => table + 1)),
-      node: last === undefined ? FIRST_U32 : last.node + 1,
-      band,
-      keys: spec.keys.map(formatU32Key).join(', '),
-    });
+    if (last !== undefined && last.classifier !== spec.classifier) {
+      return refusal('Specified filter kind does not match existing one');
+    }
+    if (row.settings.kind !== 'ingress' && spec.actions?.some(({ kind }) => kind === 'mirred') === true) {
+      return refusal('mirred is simulated only on the ingress qdisc');
+    }
+    const nodes = filters.filter((each) => each.priority === priority).map((each) => each.node);
+    const node = spec.node || Math.max(spec.classifier === undefined ? FIRST_U32 : 1, ...nodes.map((each) => each + 1));
+    if (nodes.includes(node)) return FILE_EXISTS;
+    const tables = filters.filter(({ classifier }) => classifier === undefined).map((each) => each.table + 1);
+    const table = last?.table ?? Math.max(FIRST_U32, ...tables);
+    const place = { netns: link.netns, link: link.index, handle, priority, node };
+    const keys = spec.keys.map(formatU32Key).join(', ');
+    const extension = this.extensionOf(link, spec, handle);
+    this.apply(link, { type: 'TrafficFilterAdded', ...place, etherType, table, band, keys });
+    if (Object.keys(extension).length > 0) this.apply(link, { type: 'TrafficFilterExtended', ...place, extension });
+    return undefined;
   }
 
   /** `node` 0: all filters of that priority. */
@@ -130,22 +193,46 @@ export class TrafficControl {
     return undefined;
   }
 
+  private extensionOf({ netns }: LinkRow, spec: TrafficFilterSpec, handle: number) {
+    const { classifier, markMask, matches, major, actions = [] } = spec;
+    const { qdiscs } = this.kernel.tables.netns.get(netns)!;
+    const known = qdiscs.flatMap(({ filters }) => filters.flatMap((filter) => filter.actions ?? []));
+    const numbered = actions.map((action): TrafficAction => {
+      const index =
+        1 + known.reduce((most, each) => (each.kind === action.kind ? Math.max(most, each.index) : most), 0);
+      known.push({ ...action, index });
+      return known.at(-1)!;
+    });
+    return {
+      ...(classifier && { classifier }),
+      ...(markMask !== undefined && { markMask }),
+      ...(matches && { matches }),
+      ...(major !== undefined && major !== handle && { major }),
+      ...(numbered.length > 0 && { actions: numbered as unknown as Json }),
+    };
+  }
+
   /** The qdisc at the place that `spec` names; a refusal if there is no such place. */
   private qdiscAt(rows: readonly QdiscRow[], { parent, band }: QdiscSpec): QdiscRow | Refused | undefined {
-    if (parent !== 0) {
+    if (parent !== 0 && !isIngress({ parent, band })) {
       const above = rows.find(({ handle }) => handle === parent);
       if (above === undefined) return refusal('Failed to find specified qdisc');
-      if (bandsOf(above.settings) === 0) return refusal('Parent qdisc is not classful');
-      if (band < 1 || band > bandsOf(above.settings)) return refusal('Specified class not found');
+      if (!isClassful(above)) return refusal('Parent qdisc is not classful');
+      const isInner = above.classes?.some((each) => each.band === band) === true;
+      if (!isLeafClass(above, band)) return isInner ? INVALID : refusal('Specified class not found');
     }
     return rows.find((row) => row.parent === parent && row.band === band);
   }
 
   private classifier(link: LinkRow, qdisc: number): QdiscRow | Refused {
-    const row = this.rowsOf(link).find(({ handle, parent }) => (qdisc === 0 ? parent === 0 : handle === qdisc));
+    const row = this.qdiscNamed(link, qdisc);
     if (row === undefined && qdisc !== 0) return refusal("Parent Qdisc doesn't exists");
-    if (row === undefined || bandsOf(row.settings) === 0) return refusal('Qdisc not classful');
-    return row.settings.kind === 'prio' ? row : refusal("Class doesn't support blocks");
+    if (row !== undefined && ['prio', 'htb', 'ingress'].includes(row.settings.kind)) return row;
+    return refusal(row !== undefined && isClassful(row) ? "Class doesn't support blocks" : 'Qdisc not classful');
+  }
+
+  private qdiscNamed(link: LinkRow, qdisc: number): QdiscRow | undefined {
+    return this.rowsOf(link).find(({ handle, parent }) => (qdisc === 0 ? parent === 0 : handle === qdisc));
   }
 
   private freeHandle(rows: readonly QdiscRow[]): number {

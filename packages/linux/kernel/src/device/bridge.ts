@@ -108,8 +108,11 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
 
   /** The bridge's own stack receives. */
   receive(frame: Frame): void {
-    if (!this.arrive(frame) || this.stacked?.take(frame) === true) return;
-    this.stack.receive(this, frame);
+    if (this.arrive(frame)) this.enter(frame);
+  }
+
+  protected override enter(frame: Frame): void {
+    if (this.stacked?.take(frame) !== true) this.stack.receive(this, frame);
   }
 
   override shut(): void {

@@ -114,7 +114,7 @@ export abstract class NetDevice implements Device {
     for (const segment of splitTrain(train, this.core.pool)) this.transmit(segment);
   }
 
-  /** A frame came in. False when it was dropped. */
+  /** A frame came in. False when it was dropped, or the ingress qdisc has taken it. */
   protected arrive(frame: Frame): boolean {
     const { row } = this;
     const sizeBytes = frame.wireLength;
@@ -123,7 +123,19 @@ export abstract class NetDevice implements Device {
     this.countReceived(frame.segments, sizeBytes);
     this.core.flowCache.trace?.passes(this, 'in', frame);
     if (this.core.tap !== undefined) showFrame(this.core.tap, 'in', row, frame);
-    return true;
+    frame.mark = 0;
+    return this.queue === undefined || this.queue.admitsIn(frame);
+  }
+
+  /** A frame that its ingress qdisc had taken goes on. */
+  resume(frame: Frame): void {
+    if (this.present) this.enter(frame);
+    else this.dropIn('device-gone', frame);
+  }
+
+  /** What follows {@link arrive}. */
+  protected enter(frame: Frame): void {
+    this.passUp(frame);
   }
 
   /** Hands a frame that arrived to what stands on this device, to the bridge, or to the stack if it is meant for it. */

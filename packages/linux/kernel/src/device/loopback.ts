@@ -20,7 +20,11 @@ export class LoopbackDevice extends NetDevice implements Handler<Frame> {
   }
 
   receive(frame: Frame): void {
+    if (this.arrive(frame)) this.enter(frame);
+  }
+
+  protected override enter(frame: Frame): void {
     // Every address is its own here, so no frame is for somebody else.
-    if (this.arrive(frame)) this.stack.receive(this, frame);
+    this.stack.receive(this, frame);
   }
 }

@@ -24,7 +24,11 @@ export abstract class PointToPointDevice extends NetDevice {
 
   receive(frame: Frame): void {
     this.core.flowCache.abandonTrace();
-    if (this.arrive(frame)) this.stack.receive(this, frame);
+    if (this.arrive(frame)) this.enter(frame);
+  }
+
+  protected override enter(frame: Frame): void {
+    this.stack.receive(this, frame);
   }
 
   /** Hands a copy of an IP packet to the namespace. */

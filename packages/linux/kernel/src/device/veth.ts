@@ -58,7 +58,10 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
   }
 
   receive(frame: Frame): void {
-    if (!this.arrive(frame)) return;
+    if (this.arrive(frame)) this.enter(frame);
+  }
+
+  protected override enter(frame: Frame): void {
     const { core, outlet } = this;
     if (outlet === undefined) {
       // A namespace without rules reaches its sockets in less time than reading a flow's key takes.

@@ -109,6 +109,7 @@ export class Filter extends Tracker {
     if (this.fresh !== undefined && !this.chooseSource('POSTROUTING', frame, outLink, ownSource)) return false;
     this.translate(frame, 'source');
     if (this.rules.hasTyped && !this.passes('filter', 'POSTROUTING', frame, this.cameBy, outLink)) return false;
+    frame.mark = this.mark;
     return this.confirm(frame);
   }
 

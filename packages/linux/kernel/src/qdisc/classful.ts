@@ -4,11 +4,16 @@ import { NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, type Frame, IPV4, read16 } from '@netreel/wire';
 import { Discipline } from './discipline.js';
 import { Fifo } from './fifo.js';
-import { QUEUE_PACKETS } from './options.js';
-import type { FifoSettings, PrioSettings, QdiscRow, TbfSettings } from './tables.js';
-import { selects } from './u32.js';
+import {
+  type FifoSettings,
+  type PrioSettings,
+  QUEUE_PACKETS,
+  type QdiscRow,
+  type QdiscSettings,
+  type TbfSettings,
+} from './tables.js';
 
-abstract class Classful<Settings extends TbfSettings | PrioSettings> extends Discipline<Settings> {
+export abstract class Classful<Settings extends QdiscSettings> extends Discipline<Settings> {
   /** The queue of a class that has no qdisc. */
   protected abstract get defaultQueue(): FifoSettings;
 
@@ -87,7 +92,9 @@ export class Prio extends Classful<PrioSettings> {
     const { buffer, start } = frame;
     const isIpv4 = read16(buffer, start + ETHERNET.TYPE) === ETHERTYPE.ipv4;
     const priority = isIpv4 ? TOS_PRIORITIES[(buffer[start + ETHERNET.LENGTH + IPV4.TOS]! >> 2) & 7]! : 0;
-    const band = this.row.filters.find((filter) => selects(filter, frame))?.band ?? priomap[priority]! + 1;
+    const selection = this.classifier.select(this.row.filters, frame, frame.length, now);
+    if (selection?.action !== undefined) return this.loseTo(selection.action, frame);
+    const band = selection?.filter.band ?? priomap[priority]! + 1;
     this.child(band >= 1 && band <= bands ? band : priomap[0]! + 1).put(frame, now);
   }
 

@@ -5,8 +5,9 @@ import type { Frame } from '@netreel/wire';
 import type { KernelCore } from '../contract.js';
 import type { Decider } from '../decider.js';
 import type { DropReason } from '../drop.js';
-import { describeQdisc } from './format.js';
-import type { QdiscRow, QdiscSettings } from './tables.js';
+import { type ActionCounters, Classifier } from './classifier.js';
+import { describeAction, describeQdisc } from './format.js';
+import type { QdiscRow, QdiscSettings, TrafficAction } from './tables.js';
 import { TailDrop } from './tail-drop.js';
 
 /** What `tc -s qdisc` shows. A qdisc's counters include those of the qdiscs below it. */
@@ -17,6 +18,25 @@ export interface QdiscCounters {
   overlimits: number;
   backlogBytes: number;
   backlogPackets: number;
+}
+
+/** What `tc -s class` shows of a class of htb. */
+export interface ClassCounters extends QdiscCounters {
+  readonly lent: number;
+  readonly borrowed: number;
+  readonly tokensNs: number;
+  readonly ceilTokensNs: number;
+}
+
+/** What only some kinds count. */
+export interface QdiscDetails {
+  action(action: TrafficAction): Readonly<ActionCounters> | undefined;
+  /** Of htb. */
+  readonly classes?: ReadonlyMap<number, ClassCounters>;
+  readonly directPackets?: number;
+  /** Of red. */
+  readonly marked?: number;
+  readonly early?: number;
 }
 
 /** The link whose frames a qdisc holds. */
@@ -42,6 +62,7 @@ export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings>
   protected readonly tail = new TailDrop(() =>
     this.owner.core.port.random(`queue/${this.owner.place}/${this.row.handle}`),
   );
+  protected readonly classifier = new Classifier();
   private peeked: Frame | undefined = undefined;
 
   /** `row` of a queue that a class has by default is that of its parent. */
@@ -80,7 +101,11 @@ export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings>
     return frame;
   }
 
-  /** Its settings or filters were changed. */
+  details(_now: SimTime): QdiscDetails {
+    return { action: (action) => this.classifier.countersOf(action) };
+  }
+
+  /** Its settings, classes or filters were changed. */
   change(row: QdiscRow): void {
     this.row = row;
     this.settings = row.settings as Settings;
@@ -94,18 +119,24 @@ export abstract class Discipline<Settings extends QdiscSettings = QdiscSettings>
     for (const child of this.children.values()) child.purge(reason);
   }
 
-  protected lose(frame: Frame, reason: DropReason): void {
+  protected lose(frame: Frame, reason: DropReason, text = describeQdisc(this.row)): void {
     this.upwards((qdisc) => {
       qdisc.countBacklog(frame, -1);
       qdisc.counters.dropped++;
     });
-    this.owner.lose(frame, reason, { kind: 'qdisc', text: describeQdisc(this.row) });
+    this.owner.lose(frame, reason, { kind: 'qdisc', text });
+  }
+
+  /** An action of one of its filters drops the frame. */
+  protected loseTo(action: TrafficAction, frame: Frame): void {
+    this.lose(frame, action.kind === 'police' ? 'policed' : 'qdisc-loss', describeAction(action));
   }
 
   /** A copy of a frame that it was given, which it and those above it hold from now on. */
   protected copyOf(frame: Frame): Frame {
     this.upwards((qdisc) => qdisc.countBacklog(frame, 1));
-    return this.owner.core.pool.copy(frame);
+    const { mark, redirectedFrom } = frame;
+    return Object.assign(this.owner.core.pool.copy(frame), { mark, redirectedFrom });
   }
 
   private upwards(visit: (qdisc: Discipline) => void): void {

@@ -2,14 +2,12 @@
 
 import type { KernelEvent } from '../events.js';
 import type { NetnsRow } from '../tables.js';
+import { parseHtbClass } from './htb-options.js';
 import { parseQdisc } from './options.js';
-import { type QdiscRow, bandsOf } from './tables.js';
+import { type FilterExtension, type HtbSettings, type QdiscRow, isLeafClass } from './tables.js';
 import { parseU32Keys } from './u32.js';
 
-type QdiscEvent = Extract<
-  KernelEvent,
-  { readonly type: 'QdiscAdded' | 'QdiscChanged' | 'QdiscDeleted' | 'TrafficFilterAdded' | 'TrafficFilterDeleted' }
->;
+type QdiscEvent = Extract<KernelEvent, { readonly type: `Qdisc${string}` | `Traffic${string}` }>;
 
 /** Applies one event. */
 export function evolveQdiscs(netns: NetnsRow | undefined, event: QdiscEvent): void {
@@ -34,9 +32,8 @@ function rowsAfter(rows: readonly QdiscRow[], event: QdiscEvent): readonly Qdisc
     const isOrphan =
       row.link === link
       && row.parent !== 0
-      && !kept.some(
-        (above) => above.link === link && above.handle === row.parent && row.band <= bandsOf(above.settings),
-      );
+      && row.settings.kind !== 'ingress'
+      && !kept.some((above) => above.link === link && above.handle === row.parent && isLeafClass(above, row.band));
     if (isOrphan) continue;
     if (row.link !== link || row.handle !== handle) kept.push(row);
     else if (event.type !== 'QdiscDeleted') kept.push(changed(row, event));
@@ -49,7 +46,25 @@ function changed(row: QdiscRow, event: Exclude<QdiscEvent, { type: 'QdiscAdded' 
     const settings = parseQdisc(row.settings.kind, wordsOf(event.options), row.settings);
     return typeof settings === 'string' ? row : { ...row, settings };
   }
+  const { classes = [] } = row;
+  if (event.type === 'TrafficClassDeleted') {
+    return { ...row, classes: classes.filter(({ band }) => band !== event.band) };
+  }
+  if (event.type === 'TrafficClassSet') {
+    const settings = parseHtbClass(wordsOf(event.options), row.settings as HtbSettings);
+    if (typeof settings === 'string') return row;
+    const set = { ...settings, band: event.band, parent: event.parent };
+    const place = classes.findIndex(({ band }) => band === set.band);
+    return { ...row, classes: place < 0 ? [...classes, set] : classes.map((each, at) => (at === place ? set : each)) };
+  }
   const { priority, node } = event;
+  if (event.type === 'TrafficFilterExtended') {
+    const extension = event.extension as FilterExtension;
+    const filters = row.filters.map((each) =>
+      each.priority === priority && each.node === node ? { ...each, ...extension } : each,
+    );
+    return { ...row, filters };
+  }
   if (event.type === 'TrafficFilterDeleted') {
     return { ...row, filters: row.filters.filter((filter) => filter.priority !== priority || filter.node !== node) };
   }

@@ -1,30 +1,48 @@
 // A qdisc's settings as `tc qdisc show` of iproute2 6.1 prints them.
 
 import { MICROSECOND, SECOND } from '@netreel/sim';
+import { TICK_NS, burstOf } from './bucket.js';
 import type {
   Chance,
+  FilterExtension,
   FqCodelSettings,
+  FqSettings,
   LossModel,
   NetemSettings,
   QdiscRow,
   QdiscSettings,
   TbfSettings,
+  TrafficAction,
 } from './tables.js';
 import { percentText, rateText, sizeText, timeText } from './units.js';
-
-/** The kernel's scheduler reports times in these ticks. */
-const TICK_NS = 64;
 
 const LOSS_NAMES = { state: ['p13', 'p31', 'p32', 'p23', 'p14'], gemodel: ['p', 'r', '1-h', '1-k'] };
 
 /** What follows the qdisc's place in its line, with tc's trailing spaces. */
-export function formatQdiscSettings(settings: QdiscSettings): string {
+export function formatQdiscSettings(settings: QdiscSettings, directPackets = 0): string {
   switch (settings.kind) {
     case 'netem':
       return formatNetem(settings);
     case 'tbf':
       return formatTbf(settings);
+    case 'htb': {
+      const { rateToQuantum, defaultBand } = settings;
+      return (
+        `r2q ${rateToQuantum} default ${defaultBand === 0 ? 0 : `0x${defaultBand.toString(16)}`} `
+        + `direct_packets_stat ${directPackets} direct_qlen ${settings.directPackets}`
+      );
+    }
+    case 'red':
+      return (
+        `limit ${sizeText(settings.limitBytes)} min ${sizeText(settings.minBytes)} max ${sizeText(settings.maxBytes)} `
+        + `${settings.ecn ? 'ecn ' : ''}${settings.harddrop ? 'harddrop ' : ''}`
+      );
+    case 'fq':
+      return formatFq(settings);
+    case 'ingress':
+      return '---------------- ';
     case 'prio':
+    case 'pfifo_fast':
       return `bands ${settings.bands} priomap ${settings.priomap.join(' ')}`;
     case 'pfifo':
       return `limit ${settings.limit}p`;
@@ -41,6 +59,26 @@ export function formatQdiscSettings(settings: QdiscSettings): string {
 /** Names a qdisc as the cause of a drop. */
 export function describeQdisc({ handle, settings }: QdiscRow): string {
   return `qdisc ${settings.kind} ${handle.toString(16)}: ${formatQdiscSettings(settings).trimEnd()}`;
+}
+
+/** Names an action, also as the cause of a drop. */
+export function describeAction(action: TrafficAction): string {
+  if (action.kind !== 'police') return action.kind === 'gact' ? `action ${action.control}` : 'mirred egress redirect';
+  return `police rate ${rateText(action.rate.bytesPerSecond)} burst ${sizeText(burstOf(action.rate))}`;
+}
+
+/** In one line, for the timeline. */
+export function describeFilterExtension({ classifier, matches = [], actions = [] }: FilterExtension): string {
+  return [classifier ?? 'u32', ...matches, ...actions.map(describeAction)].join(' ');
+}
+
+function formatFq(fq: FqSettings): string {
+  return (
+    `limit ${fq.limit}p flow_limit ${fq.flowLimit}p buckets 1024 orphan_mask 1023 ${fq.pacing ? '' : 'nopacing '}`
+    + `quantum ${sizeText(fq.quantumBytes)} initial_quantum ${sizeText(fq.initialQuantumBytes)} `
+    + (fq.bytesPerSecond === 0 ? '' : `maxrate ${rateText(fq.bytesPerSecond)} `)
+    + 'low_rate_threshold 550Kbit refill_delay 40ms timer_slack 10us horizon 10s horizon_drop '
+  );
 }
 
 function formatNetem(netem: NetemSettings): string {

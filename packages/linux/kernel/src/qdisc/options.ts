@@ -1,6 +1,9 @@
 // Reads the options of a qdisc, with the complaints of tc 6.1.
 
 import { MILLISECOND, SECOND } from '@netreel/sim';
+import { readFq } from './fq.js';
+import { readHtb } from './htb-options.js';
+import { readRed } from './red-options.js';
 import {
   CERTAIN,
   type Chance,
@@ -9,13 +12,12 @@ import {
   type LossModel,
   type NetemSettings,
   type PrioSettings,
+  QUEUE_PACKETS,
   type QdiscSettings,
   type TbfSettings,
 } from './tables.js';
 import { readPercent, readRate, readSize, readTime } from './units.js';
-
-/** txqueuelen, which Linux also gives a virtual link when it gets a qdisc. */
-export const QUEUE_PACKETS = 1000;
+import { type Reader, Words, readCount, readInteger } from './words.js';
 
 const NETEM_USAGE = `Usage: ... netem [ limit PACKETS ]
 ${[
@@ -78,71 +80,52 @@ const DEFAULT_PRIOMAP = [1, 2, 2, 2, 1, 2, 0, 0, 1, 1, 1, 1, 1, 1, 1, 1];
 const BANDS_MAX = 16;
 const FIFO_LIMITS = { pfifo: QUEUE_PACKETS, bfifo: QUEUE_PACKETS * 1514, sfq: 127 };
 
-type Reader = (text: string) => number | undefined;
-const readInteger: Reader = (text) => (/^-?\d{1,9}$/.test(text) ? Number(text) : undefined);
-const readCount: Reader = (text) => (text.startsWith('-') ? undefined : readInteger(text));
-
-/** Reads words one after the other and keeps the first complaint. */
-class Words {
-  complaint: string | undefined = undefined;
-  private at = 0;
-
-  constructor(private readonly words: readonly string[]) {}
-
-  /** Undefined after the last word, and after a complaint. */
-  next(): string | undefined {
-    return this.complaint === undefined ? this.words[this.at++] : undefined;
-  }
-
-  /** Skips the next word if it is one of these. */
-  oneOf<T extends string>(...choices: T[]): T | undefined {
-    const found = choices.find((choice) => choice === this.words[this.at]);
-    if (found !== undefined) this.at++;
-    return found;
-  }
-
-  value(reader: Reader, complaint: (word: string) => string): number {
-    const word = this.next();
-    const value = word === undefined ? undefined : reader(word);
-    if (value !== undefined) return value;
-    this.complain(word === undefined ? 'Command line is not complete. Try option "help"' : complaint(word));
-    return 0;
-  }
-
-  named(reader: Reader, name: string): number {
-    return this.value(reader, () => `Illegal "${name}"`);
-  }
-
-  /** The next word if it begins like a number, or else `absent`. */
-  optional(reader: Reader, name: string, absent = 0): number {
-    return /^-?\d/.test(this.words[this.at] ?? '') ? this.named(reader, name) : absent;
-  }
-
-  complain(text: string): void {
-    this.complaint ??= text;
-  }
-}
+const KINDS = 'netem, tbf, htb, prio, fq_codel, codel, fq, red, sfq, pfifo_fast, pfifo, bfifo and ingress';
+const SUBSTITUTES: ReadonlyMap<string, string> = new Map([
+  ['cake', 'shape with htb, and put fq_codel below its class'],
+  ['hfsc', 'htb also shares a rate among classes'],
+  ['pie', 'codel also keeps the delay short'],
+  ['fq_pie', 'fq_codel also keeps the delay of each flow short'],
+  ['clsact', 'ingress has filters for what arrives'],
+]);
 
 /** The settings that `options` give a qdisc, or tc's complaint. `before`: those of the qdisc that is changed. */
 export function parseQdisc(kind: string, options: readonly string[], before?: QdiscSettings): QdiscSettings | string {
   const words = new Words(options);
-  const settings =
-    kind === 'netem'
-      ? readNetem(words, before?.kind === 'netem' ? before : PLAIN_NETEM)
-      : kind === 'tbf'
-        ? readTbf(words)
-        : kind === 'prio'
-          ? readPrio(words)
-          : kind === 'pfifo' || kind === 'bfifo' || kind === 'sfq'
-            ? readFifo(words, kind)
-            : kind === 'fq_codel' || kind === 'codel'
-              ? readCodel(words, before?.kind === kind ? before : kind === 'codel' ? PLAIN_CODEL : PLAIN_FQ_CODEL)
-              : undefined;
+  const settings = readQdisc(words, kind, before);
   return (
-    words.complaint
-    ?? settings
-    ?? `tc: qdisc "${kind}" is not simulated; netem, tbf, prio, fq_codel, codel, sfq, pfifo and bfifo are`
+    words.complaint ?? settings ?? `tc: qdisc "${kind}" is not simulated; ${SUBSTITUTES.get(kind) ?? `${KINDS} are`}`
   );
+}
+
+function readQdisc(words: Words, kind: string, before: QdiscSettings | undefined): QdiscSettings | undefined {
+  switch (kind) {
+    case 'netem':
+      return readNetem(words, before?.kind === 'netem' ? before : PLAIN_NETEM);
+    case 'tbf':
+      return readTbf(words);
+    case 'htb':
+      return readHtb(words);
+    case 'prio':
+      return readPrio(words);
+    case 'red':
+      return readRed(words);
+    case 'fq':
+      return readFq(words, before?.kind === 'fq' ? before : undefined);
+    case 'pfifo':
+    case 'bfifo':
+    case 'sfq':
+      return readFifo(words, kind);
+    case 'fq_codel':
+    case 'codel':
+      return readCodel(words, before?.kind === kind ? before : kind === 'codel' ? PLAIN_CODEL : PLAIN_FQ_CODEL);
+    case 'pfifo_fast':
+    case 'ingress':
+      if (words.next() !== undefined) words.complain(`qdisc '${kind}' does not support option parsing`);
+      return kind === 'ingress' ? { kind } : { kind, bands: 3, priomap: DEFAULT_PRIOMAP };
+    default:
+      return undefined;
+  }
 }
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] };

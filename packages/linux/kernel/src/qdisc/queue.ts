@@ -8,10 +8,15 @@ import type { NetDevice } from '../device/device.js';
 import type { Decider } from '../decider.js';
 import type { DropReason } from '../drop.js';
 import { Prio, TokenBucket } from './classful.js';
-import type { Discipline, QdiscCounters, QueueOwner } from './discipline.js';
+import type { Discipline, QdiscCounters, QdiscDetails, QueueOwner } from './discipline.js';
 import { Fifo } from './fifo.js';
+import { describeAction } from './format.js';
+import { Fq } from './fq.js';
 import { FqCodel } from './fq-codel.js';
+import { Htb } from './htb.js';
+import { Ingress } from './ingress.js';
 import { Netem } from './netem.js';
+import { Red } from './red.js';
 import type { QdiscRow } from './tables.js';
 
 /** It exists while its link has a qdisc. */
@@ -19,6 +24,7 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
   /** By handle, each behind its parent. */
   private readonly qdiscs = new Map<number, Discipline>();
   private root: Discipline | undefined = undefined;
+  private ingress: Ingress | undefined = undefined;
   /** The frame that the device is getting back. */
   private leaving: Frame | undefined = undefined;
   private alarm: { readonly at: SimTime; readonly ticket: Ticket } | undefined = undefined;
@@ -38,14 +44,42 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
       this.leaving = undefined;
       return false;
     }
+    if (this.root === undefined) return false;
     const { core } = this;
+    const { mark, redirectedFrom } = frame;
     // A shortcut may end at a device with a queue, but never leads through one.
     core.flowCache.abandonTrace();
     for (const each of frame.segments > 1 ? splitTrain(frame, core.pool) : [frame]) {
+      each.mark = mark;
+      each.redirectedFrom = redirectedFrom;
       this.root!.put(each, core.port.now());
       this.release();
     }
     return true;
+  }
+
+  /** Whether a frame that has arrived goes on. Otherwise it owns the frame. */
+  admitsIn(frame: Frame): boolean {
+    const { core, device, ingress } = this;
+    if (ingress === undefined) return true;
+    core.flowCache.abandonTrace();
+    if (frame.segments > 1) {
+      for (const each of splitTrain(frame, core.pool)) if (this.admitsIn(each)) device.resume(each);
+      return false;
+    }
+    const action = ingress.judge(frame, core.port.now());
+    if (action === undefined) return true;
+    const target = action.kind === 'mirred' ? core.device(action.link) : undefined;
+    if (target?.row.netns === device.row.netns) {
+      frame.flowHint = frame.account = undefined;
+      frame.redirectedFrom = device.row.index;
+      target.transmit(frame);
+    } else {
+      const reason = action.kind === 'police' ? 'policed' : 'qdisc-loss';
+      core.meter?.droppedAt(device.row, 'in', frame, reason);
+      core.drop(this.place, reason, frame, { kind: 'qdisc', text: describeAction(action) });
+    }
+    return false;
   }
 
   fire(): void {
@@ -62,11 +96,10 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
       this.qdiscs.delete(handle);
     }
     for (const row of rows) {
-      const known = this.qdiscs.get(row.handle);
-      if (known === undefined) this.add(row);
-      else known.change(row);
+      (this.qdiscs.get(row.handle) ?? this.add(row)).change(row);
     }
-    this.root = this.qdiscs.get(rows[0]?.handle ?? 0);
+    this.root = this.qdiscs.get(rows.find(({ parent }) => parent === 0)?.handle ?? 0);
+    this.ingress = [...this.qdiscs.values()].find((qdisc) => qdisc instanceof Ingress);
     this.release();
   }
 
@@ -90,12 +123,17 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
     return this.qdiscs.get(handle)?.counters;
   }
 
-  private add(row: QdiscRow): void {
+  detailsOf(handle: number): QdiscDetails | undefined {
+    return this.qdiscs.get(handle)?.details(this.core.port.now());
+  }
+
+  private add(row: QdiscRow): Discipline {
     const parent = this.qdiscs.get(row.parent);
     const qdisc = this.create(row, parent);
     parent?.children.get(row.band)?.purge('qdisc-deleted');
     parent?.children.set(row.band, qdisc);
     this.qdiscs.set(row.handle, qdisc);
+    return qdisc;
   }
 
   private create(row: QdiscRow, parent: Discipline | undefined): Discipline {
@@ -105,7 +143,16 @@ export class DeviceQueue implements QueueOwner, Handler<undefined> {
         return new Netem(this, row, settings, parent);
       case 'tbf':
         return new TokenBucket(this, row, settings, parent);
+      case 'htb':
+        return new Htb(this, row, settings, parent);
+      case 'red':
+        return new Red(this, row, settings, parent);
+      case 'fq':
+        return new Fq(this, row, settings, parent);
+      case 'ingress':
+        return new Ingress(this, row, settings, undefined);
       case 'prio':
+      case 'pfifo_fast':
         return new Prio(this, row, settings, parent);
       case 'fq_codel':
       case 'codel':

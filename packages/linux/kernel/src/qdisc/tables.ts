@@ -3,6 +3,9 @@
 /** The probability 1. */
 export const CERTAIN = 0xffff_ffff;
 
+/** txqueuelen, which Linux also gives a virtual link when it gets a qdisc. */
+export const QUEUE_PACKETS = 1000;
+
 /** A probability, and how much each draw depends on the previous one. */
 export interface Chance {
   readonly probability: number;
@@ -48,9 +51,9 @@ export interface TbfSettings {
   readonly limitBytes: number;
 }
 
-/** tc-prio(8). */
+/** tc-prio(8), and tc-pfifo_fast(8), whose bands are no classes. */
 export interface PrioSettings {
-  readonly kind: 'prio';
+  readonly kind: 'prio' | 'pfifo_fast';
   readonly bands: number;
   /** The band, from 0, of each of Linux's 16 packet priorities. */
   readonly priomap: readonly number[];
@@ -76,8 +79,113 @@ export interface FqCodelSettings {
   readonly ceThresholdNs?: number;
 }
 
+/** tc-htb(8). */
+export interface HtbSettings {
+  readonly kind: 'htb';
+  /** The class of frames that no filter selects. Without such a leaf they leave at once. */
+  readonly defaultBand: number;
+  /** A class without a quantum gets its rate divided by this. */
+  readonly rateToQuantum: number;
+  readonly directPackets: number;
+}
+
+/** A rate, and for how long a full bucket lasts at it. */
+export interface Allowance {
+  readonly bytesPerSecond: number;
+  readonly depthNs: number;
+}
+
+/** What a class of htb is guaranteed, and how far it may borrow. */
+export interface HtbClassSettings {
+  readonly rate: Allowance;
+  readonly ceil: Allowance;
+  readonly priority: number;
+  readonly quantumBytes: number;
+}
+
+/** `parent` is the class above it, or 0. */
+export interface HtbClassRow extends HtbClassSettings {
+  readonly band: number;
+  readonly parent: number;
+}
+
+/** tc-red(8). */
+export interface RedSettings {
+  readonly kind: 'red';
+  readonly limitBytes: number;
+  readonly minBytes: number;
+  readonly maxBytes: number;
+  /** Of a drop at `maxBytes`. */
+  readonly probability: number;
+  /** Each packet moves the average by this share of its distance from the backlog. */
+  readonly weight: number;
+  /** An idle queue ages as if it saw one packet in this time. */
+  readonly packetNs: number;
+  readonly ecn: boolean;
+  readonly harddrop: boolean;
+}
+
+/** tc-fq(8). The limits count packets. */
+export interface FqSettings {
+  readonly kind: 'fq';
+  readonly limit: number;
+  readonly flowLimit: number;
+  readonly quantumBytes: number;
+  readonly initialQuantumBytes: number;
+  /** Of each flow; 0 for no limit. */
+  readonly bytesPerSecond: number;
+  readonly pacing: boolean;
+}
+
+/** It holds nothing, and has filters for the frames that arrive. */
+export interface IngressSettings {
+  readonly kind: 'ingress';
+}
+
+/** The handle of the ingress qdisc, and its place. */
+export const INGRESS = { handle: 0xffff, parent: 0xffff, band: 0xfff1 } as const;
+
 /** The kinds that are simulated. */
-export type QdiscSettings = NetemSettings | TbfSettings | PrioSettings | FifoSettings | FqCodelSettings;
+export type QdiscSettings =
+  | NetemSettings
+  | TbfSettings
+  | PrioSettings
+  | FifoSettings
+  | FqCodelSettings
+  | HtbSettings
+  | RedSettings
+  | FqSettings
+  | IngressSettings;
+
+/** What follows an action: `pipe` is the next action, `continue` the next filter. `reclassify` ends as a drop. */
+export type ActionControl = 'pass' | 'drop' | 'pipe' | 'continue' | 'reclassify';
+
+/** tc-police(8), the generic action, and `mirred egress redirect`. `index` counts those of a kind in a namespace. */
+export type TrafficAction = { readonly index: number } & (
+  | {
+      readonly kind: 'police';
+      readonly rate: Allowance;
+      readonly mtuBytes: number;
+      readonly exceed: ActionControl;
+      readonly conform: ActionControl;
+      /** It was written without the word `action`. */
+      readonly isBare: boolean;
+    }
+  | { readonly kind: 'gact'; readonly control: ActionControl }
+  | { readonly kind: 'mirred'; readonly link: number }
+);
+
+/** What a filter may have beyond the keys of u32 and a class of its own qdisc. */
+export interface FilterExtension {
+  /** Absent for u32. fw selects the frames whose mark, under `markMask`, is the filter's node. */
+  readonly classifier?: 'fw' | 'matchall' | 'flower';
+  readonly markMask?: number;
+  /** The keys of flower in its words. */
+  readonly matches?: readonly string[];
+  /** The first number of its `flowid`, if that is not its qdisc's handle; -1 without a `flowid`. */
+  readonly major?: number;
+  readonly actions?: readonly TrafficAction[];
+}
 
 /** A word of the packet, `offset` bytes after its Ethernet header, that must equal `value` under `mask`. */
 export interface U32Key {
@@ -86,8 +194,8 @@ export interface U32Key {
   readonly offset: number;
 }
 
-/** A filter of tc-u32(8). */
-export interface TrafficFilterRow {
+/** A filter. Those of all classifiers but fw select by the keys of tc-u32(8). */
+export interface TrafficFilterRow extends FilterExtension {
   readonly priority: number;
   /** An EtherType; 0 for all. */
   readonly etherType: number;
@@ -109,9 +217,31 @@ export interface QdiscRow {
   readonly settings: QdiscSettings;
   /** By priority, then by age. */
   readonly filters: readonly TrafficFilterRow[];
+  /** Of htb, each behind its parent. */
+  readonly classes?: readonly HtbClassRow[];
 }
 
-/** How many classes a qdisc has. */
+/** How many classes a qdisc has by its settings. */
 export function bandsOf(settings: QdiscSettings): number {
-  return settings.kind === 'prio' ? settings.bands : settings.kind === 'netem' || settings.kind === 'tbf' ? 1 : 0;
+  return settings.kind === 'prio' ? settings.bands : ['netem', 'tbf', 'red'].includes(settings.kind) ? 1 : 0;
+}
+
+/** Whether the qdisc has this class, and no class below it. Only such a class holds a qdisc. */
+export function isLeafClass({ settings, classes }: QdiscRow, band: number): boolean {
+  if (classes === undefined) return band >= 1 && band <= bandsOf(settings);
+  return classes.some((each) => each.band === band) && classes.every(({ parent }) => parent !== band);
+}
+
+/** Of a class of htb: 0 for a leaf, 7 for another class at the top, and one less for each step down. */
+export function levelOf(classes: readonly HtbClassRow[], band: number): number {
+  return classes.some(({ parent }) => parent === band) ? HTB_LEVELS - depthOf(classes, band) : 0;
+}
+
+/** The deepest class of htb has so many above it, and itself. */
+export const HTB_LEVELS = 8;
+
+/** 1 for a class at the top. */
+export function depthOf(classes: readonly HtbClassRow[], band: number): number {
+  const row = classes.find((each) => each.band === band);
+  return row === undefined ? 0 : 1 + depthOf(classes, row.parent);
 }

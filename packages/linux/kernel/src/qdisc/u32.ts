@@ -18,7 +18,9 @@ export function parseU32Keys(text: string): U32Key[] {
 }
 
 /** Like Linux, it reads a port at a fixed offset whatever the protocol is. */
-export function selects({ etherType, keys }: TrafficFilterRow, { buffer, start, end }: Frame): boolean {
+export function selects(filter: TrafficFilterRow, { buffer, start, end, mark }: Frame): boolean {
+  const { etherType, keys, classifier, markMask = -1, node } = filter;
+  if (classifier === 'fw' && (mark & markMask) >>> 0 !== node) return false;
   if (etherType !== 0 && etherType !== read16(buffer, start + ETHERNET.TYPE)) return false;
   return keys.every(({ value, mask, offset }) => {
     const at = start + ETHERNET.LENGTH + offset;

@@ -12,6 +12,7 @@ type Account = NonNullable<Frame['account']>;
 /** Calls `wake` when a socket that had to stop may send again. */
 export class SendAccount<Owner> implements Account, Handler<number> {
   queuedBytes = 0;
+  pacer: Account['pacer'] = undefined;
   /** -1 while the owner is not stopped. */
   private resumeBytes = -1;
 
@@ -20,6 +21,10 @@ export class SendAccount<Owner> implements Account, Handler<number> {
     private readonly owner: Owner,
     private readonly wake: (owner: Owner) => void,
   ) {}
+
+  get isPaced(): boolean {
+    return this.pacer?.isPacing === true;
+  }
 
   /** Above `limitBytes` the owner stops, until no more than `resumeBytes` wait. */
   isFull(limitBytes: number, resumeBytes = limitBytes): boolean {

@@ -53,6 +53,7 @@ export function lowerNumber(net: NetView, link: LinkRow): number {
 /** `txqueuelen`. Virtual devices have no queue; lo keeps the old default. */
 export function queueLength(link: LinkRow): number {
   if (link.kind === 'tun') return 500;
+  if (link.kind === 'ifb') return 32;
   return LINK_KINDS[link.kind].isVirtual ? 0 : 1000;
 }
 
@@ -60,5 +61,6 @@ export function queueLength(link: LinkRow): number {
  * Linux shows `noop` until a link has first been up. This kernel does not record that, and always shows the discipline.
  */
 export function queueDiscipline(net: NetView, link: LinkRow): string {
-  return net.namespace().qdiscs.find((row) => row.link === link.index)?.settings.kind ?? 'noqueue';
+  return net.namespace().qdiscs.find((row) => row.link === link.index && row.parent === 0)?.settings.kind
+    ?? 'noqueue';
 }

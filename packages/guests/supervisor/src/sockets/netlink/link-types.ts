@@ -76,6 +76,8 @@ export function createLink(change: Change): LinkRow | Refused {
       return control.addBridge(spec);
     case 'dummy':
       return control.addDummy(spec);
+    case 'ifb':
+      return control.addDummy({ ...spec, kind: 'ifb' });
     case 'veth':
       return createVeth(change, data.nested(DATA.PEER, LINK_HEAD.LENGTH));
     case 'vlan':

@@ -314,7 +314,7 @@ export class Connection implements Held {
   }
 
   get isPaced(): boolean {
-    return this.congestion.needsPacing || this.settings.pacingRateMax < Infinity;
+    return this.congestion.needsPacing || this.settings.pacingRateMax < Infinity || this.account.isPaced;
   }
 
   /** A number below `bound`, which follows from the lab's seed and from how far the connection has come. */

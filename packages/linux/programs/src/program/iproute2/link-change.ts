@@ -128,6 +128,7 @@ function addOf(call: Call, wanted: NewLink, type: string): number {
   switch (type) {
     case 'bridge': return call.change((control) => control.addBridge(spec));
     case 'dummy': return call.change((control) => control.addDummy(spec));
+    case 'ifb': return call.change((control) => control.addDummy({ ...spec, kind: type }));
     case 'veth': return addVeth(call, spec);
     case 'vxlan': return addVxlan(call, spec);
     case 'wireguard': return call.change((control) => control.typed.addWireguard(spec));

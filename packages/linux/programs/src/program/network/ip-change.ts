@@ -151,6 +151,7 @@ export function addOrDeleteLink(sys: Sys, verb: 'add' | 'del', words: readonly s
   switch (words[type + 1]) {
     case 'bridge': return ask(sys, (control) => control.addBridge(spec));
     case 'wireguard': return ask(sys, (control) => control.typed.addWireguard(spec));
+    case 'ifb': return ask(sys, (control) => control.addDummy({ ...spec, kind: 'ifb' }));
     case 'dummy': return ask(sys, (control) => control.addDummy(spec));
     case 'vlan': {
       const parent = linkNamed(sys, valueOf('link'));

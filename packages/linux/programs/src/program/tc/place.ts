@@ -1,6 +1,6 @@
 // The words of a tc command that say where its qdisc or filter stands.
 
-import type { QdiscRow } from '@netreel/kernel';
+import { INGRESS, type QdiscRow } from '@netreel/kernel';
 import type { LinkRow, NetView } from '@netreel/process';
 import { ETHERTYPE } from '@netreel/wire';
 import { type Call, WRONG_CALL } from '../iproute2/call.js';
@@ -15,6 +15,7 @@ export interface ClassId {
 export interface Place {
   link: LinkRow | undefined;
   parent: ClassId | undefined;
+  classId: ClassId | undefined;
   /** As typed, since qdiscs and filters write theirs differently; empty if absent. */
   handle: string;
   /** Of a filter; 0 if absent. */
@@ -32,11 +33,22 @@ export const ETHER_TYPES: ReadonlyMap<string, number> = new Map([
 
 /** Reads up to the kind of qdisc or filter; a number is the exit status of a wrong word. */
 export function readPlace(call: Call): Place | number {
-  const place: Place = { link: undefined, parent: undefined, handle: '', priority: 0, etherType: 0 };
-  while (/^(dev|root|parent|handle|prio|pref|priority|preference|protocol)$/.test(call.peek() ?? '')) {
+  const place: Place = {
+    link: undefined,
+    parent: undefined,
+    classId: undefined,
+    handle: '',
+    priority: 0,
+    etherType: 0,
+  };
+  while (/^(dev|root|ingress|parent|classid|handle|prio|pref|priority|preference|protocol)$/.test(call.peek() ?? '')) {
     // `prio` is also a kind of qdisc.
     if (call.peek() === 'prio' && !/^\d+$/.test(call.peek(1) ?? '')) break;
     const word = call.next()!;
+    if (word === 'ingress') {
+      place.parent = { major: INGRESS.parent, minor: INGRESS.band };
+      continue;
+    }
     const text = word === 'root' ? word : call.next();
     if (text === undefined) return call.fail('Command line is not complete. Try option "help"', WRONG_CALL);
     const wrong = (why: string): number => call.fail(`Error: argument "${text}" is wrong: ${why}`, WRONG_CALL);
@@ -46,6 +58,9 @@ export function readPlace(call: Call): Place | number {
     } else if (word === 'root' || word === 'parent') {
       place.parent = readClassId(text);
       if (place.parent === undefined) return wrong('invalid parent ID');
+    } else if (word === 'classid') {
+      place.classId = readClassId(text);
+      if (place.classId === undefined) return wrong('invalid class ID');
     } else if (word === 'handle') {
       place.handle = text;
     } else if (word === 'protocol') {
@@ -67,7 +82,7 @@ export function readClassId(text: string): ClassId | undefined {
     : { major: Number.parseInt(`0${major!}`, 16), minor: Number.parseInt(`0${minor!}`, 16) };
 }
 
-/** The root comes first. */
+/** Each stands behind its parent. */
 export function qdiscsOf(net: NetView, link: LinkRow): readonly QdiscRow[] {
   return net.namespace().qdiscs.filter((row) => row.link === link.index);
 }

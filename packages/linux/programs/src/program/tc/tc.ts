@@ -1,20 +1,15 @@
 // tc of iproute2 6.1: the qdiscs of a link, and the classes of those that have any.
 
-import {
-  LINK_KINDS,
-  type QdiscRow,
-  type QdiscSpec,
-  bandsOf,
-  formatQdiscSettings,
-  parseQdisc,
-  sizeText,
-} from '@netreel/kernel';
-import type { LinkRow, Sys } from '@netreel/process';
+import { INGRESS, LINK_KINDS, type QdiscRow, type QdiscSpec, formatQdiscSettings, parseQdisc } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { Call, REFUSED, WRONG_CALL, isShort } from '../iproute2/call.js';
 import { isShow } from '../iproute2/link-show.js';
 import { readOptions } from '../iproute2/options.js';
-import { addFilter, deleteFilters, showFilters } from './filter.js';
+import { deleteClass, setClass, showClasses } from './class.js';
+import { addFilter, deleteFilters } from './filter.js';
+import { showFilters } from './filter-show.js';
 import { type Place, hex, qdiscsOf, readPlace } from './place.js';
+import { statistics } from './statistics.js';
 
 const USAGE =
   'Usage:\ttc [ OPTIONS ] OBJECT { COMMAND | help }\nwhere  OBJECT := { qdisc | class | filter }\n'
@@ -30,7 +25,13 @@ const OBJECTS: Readonly<Record<string, Readonly<Record<string, Verb>>>> = {
     replace: (call, place) => setQdisc(call, place, 'replace'),
     delete: deleteQdisc,
   },
-  class: { show: showClasses },
+  class: {
+    show: showClasses,
+    add: (call, place) => setClass(call, place, 'add'),
+    change: (call, place) => setClass(call, place, 'change'),
+    replace: (call, place) => setClass(call, place, 'replace'),
+    delete: deleteClass,
+  },
   filter: { show: showFilters, add: addFilter, delete: deleteFilters },
 };
 
@@ -70,8 +71,11 @@ function deleteQdisc(call: Call, place: Place): number {
 
 function specOf(call: Call, { link, parent, handle }: Place): QdiscSpec | number {
   const [kind = '', ...options] = call.rest();
-  if (kind === 'ingress' || kind === 'clsact') return call.fail(`tc: qdisc "${kind}" is not simulated`);
+  if (kind === 'clsact') return call.fail(parseQdisc(kind, options) as string);
   if (link === undefined) return call.fail('RTNETLINK answers: No such device', REFUSED);
+  if (parent?.major === INGRESS.parent && parent.minor === INGRESS.band) {
+    return { ...INGRESS, kind: kind || 'ingress', options };
+  }
   if (parent === undefined) return call.fail('Error: Handle cannot be zero.', REFUSED);
   const major = /^(?:0x)?([\da-f]{1,4})(?::[\da-f]*)?$/i.exec(handle || '0')?.[1];
   if (major === undefined) return call.fail(`Error: argument "${handle}" is wrong: invalid qdisc ID`, WRONG_CALL);
@@ -85,9 +89,9 @@ function showQdiscs(call: Call, { link: only, parent }: Place): number {
   } = call;
   for (const link of only === undefined ? net.links() : [only]) {
     const device = only === undefined ? `dev ${link.name} ` : '';
-    const rows = qdiscsOf(net, link);
-    if (rows.length === 0 && link.up) {
-      call.print(`qdisc noqueue 0: ${device}root refcnt 2 \n${options.statistics ? statistics(call, link) : ''}`);
+    const rows = [...qdiscsOf(net, link)].sort((a, b) => Number(isIngress(a)) - Number(isIngress(b)));
+    if (rows.every(isIngress) && link.up && !parent?.major) {
+      call.print(`qdisc noqueue 0: ${device}root refcnt 2 \n${options.statistics ? statistics() : ''}`);
     }
     for (const row of rows) {
       if (parent !== undefined && (row.parent !== parent.major || row.band !== parent.minor)) continue;
@@ -95,41 +99,20 @@ function showQdiscs(call: Call, { link: only, parent }: Place): number {
         row.parent === 0
           ? `root refcnt ${LINK_KINDS[link.kind].queues + 1}`
           : `parent ${hex(row.parent)}:${hex(row.band)}`;
+      const { kind } = row.settings;
+      const details = kind === 'htb' || kind === 'red' ? net.gauges.qdiscDetails(link, row.handle) : undefined;
+      const { directPackets, marked = 0, early = 0 } = details ?? {};
       call.print(
-        `qdisc ${row.settings.kind} ${hex(row.handle)}: ${device}${place} `
-          + `${formatQdiscSettings(row.settings)}\n${options.statistics ? statistics(call, link, row) : ''}`,
+        `qdisc ${kind} ${hex(row.handle)}: ${device}${place} ${formatQdiscSettings(row.settings, directPackets)}\n`,
       );
+      if (!options.statistics) continue;
+      const counters = net.gauges.qdisc(link, row.handle);
+      call.print(statistics(counters));
+      if (kind !== 'red') continue;
+      call.print(`  marked ${marked} early ${early} pdrop ${(counters?.dropped ?? 0) - early} other 0 \n`);
     }
   }
   return 0;
 }
 
-function statistics({ sys }: Call, link: LinkRow, row?: QdiscRow): string {
-  const {
-    sentBytes = 0,
-    sentPackets = 0,
-    dropped = 0,
-    overlimits = 0,
-    backlogBytes = 0,
-    backlogPackets = 0,
-  } = (row && sys.net.gauges.qdisc(link, row.handle)) ?? {};
-  return (
-    ` Sent ${sentBytes} bytes ${sentPackets} pkt (dropped ${dropped}, overlimits ${overlimits} requeues 0) \n`
-    + ` backlog ${sizeText(backlogBytes)} ${backlogPackets}p requeues 0\n`
-  );
-}
-
-function showClasses(call: Call, { link }: Place): number {
-  const rows = link === undefined ? [] : qdiscsOf(call.sys.net, link);
-  for (const { handle, settings } of rows) {
-    for (let band = 1; band <= bandsOf(settings); band++) {
-      const leaf = rows.find((row) => row.parent === handle && row.band === band);
-      if (leaf === undefined && settings.kind === 'netem') continue;
-      call.print(
-        `class ${settings.kind} ${hex(handle)}:${hex(band)} parent ${hex(handle)}: `
-          + `${leaf === undefined ? '' : `leaf ${hex(leaf.handle)}: `}\n`,
-      );
-    }
-  }
-  return 0;
-}
+const isIngress = ({ settings }: QdiscRow): boolean => settings.kind === 'ingress';
