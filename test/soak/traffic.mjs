@@ -1,6 +1,6 @@
 // Runs the same commands in a lab and in network namespaces of this machine, and compares iperf3's goodput.
 //   node test/soak/traffic.mjs [CASE…]
-// Needs root, iproute2, iperf3, and a kernel with htb, u32, ingress, mirred and ifb.
+// Needs root, iproute2, iptables, iperf3, and a kernel with htb, u32, ingress, mirred and ifb.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 const NETREEL = fileURLToPath(new URL('../../netreel', import.meta.url));
 const [A, B] = ['ip netns exec left', 'ip netns exec right'];
 const PAIR = [
+  'set -e',
   'ip netns add left; ip netns add right',
   'ip link add v0 type veth peer name v1; ip link set v0 netns left; ip link set v1 netns right',
   `${A} ip address add 10.1.0.1/24 dev v0; ${A} ip link set v0 up`,
@@ -28,8 +29,7 @@ const classes = (first, second) => [
 const blackHole = (mode) => [
   `${A} tc qdisc add dev v0 root tbf rate 10mbit burst 3000 limit 100000`,
   `${A} sysctl -qw net.ipv4.tcp_mtu_probing=${mode}`,
-  `${B} ip link set v1 mtu 1400`,
-  `${B} ip route replace 10.1.0.0/24 dev v1 advmss 1460`,
+  `${B} iptables -A INPUT -m length --length 1401:65535 -j DROP`,
 ];
 
 /** The number of flows, and the commands before them. */
@@ -64,7 +64,7 @@ try {
       'cat /run/flow-* | grep receiver',
     ];
     const lab = inLab([...PAIR, ...commands, ...traffic].join('\n'));
-    // A veth lets an offloaded packet pass whatever its MTU is.
+    // A rule would see an offloaded packet as one.
     const linux = onLinux([...PAIR, `${A} ip link set v0 gso_max_segs 1`, ...commands, ...traffic].join('\n'));
     console.log(`${name}, Mbit/s: lab ${ratesOf(lab)}, Linux ${ratesOf(linux)}`);
   }
