@@ -145,7 +145,8 @@ class Generator {
   private start(part: Part, key = ''): Mapping {
     if (part === 'scenario') return {};
     if (part === 'fault') {
-      const kind = EFFECTS.find((each) => each === key) ?? this.pick(EFFECTS);
+      // Few values of `map` fit a history, so chance would not also find its kind.
+      const kind = EFFECTS.find((each) => each === (key === 'map' ? 'replay' : key)) ?? this.pick(EFFECTS);
       const lasts = this.random.chance(1, 8) ? {} : { for: this.pick(['500ms', '3s', '8s']) };
       return { [kind]: kind === 'replay' ? this.pick(HISTORIES) : this.draw(faultShape.shape[kind]), ...lasts };
     }
