@@ -127,7 +127,7 @@ const ROWS: Readonly<Record<EffectName, Row>> = {
   'reorder': onTraffic('reorder: 100%'),
   'corrupt': onTraffic('corrupt: 100%'),
   'bandwidth': onTraffic('bandwidth: 1Mbit'),
-  'replay': onTraffic('replay: "time,rtt\\n0,20ms\\n1m,20ms"'),
+  'replay': onTraffic('replay: "time,delay\\n0,20ms\\n1m,20ms"'),
   'mtu': all(onTraffic('mtu: 1000'), { idles: [[BARE, tried('mtu: 1400'), PING]] }),
   'isolate': during('isolate: web, from: box', FETCH, PING),
   'dns': all(during('dns: nxdomain', LOOK_UP), during('dns: slow, by: 10ms', LOOK_UP), {
