@@ -5,7 +5,7 @@ import { type ScheduleStep, type Trial, type WrittenStep, writtenSchedule } from
 import { type Json, type LabSpec, SECOND, writeDuration } from '@netreel/sim';
 import { CRASH_CHECK, WrittenScenario, waitOf } from '@netreel/trials';
 import { STORM_CHECK } from '@netreel/views';
-import { type LongReplay, NESTING } from './history/long-replays.js';
+import { type LongReplay, NESTING, innerStepsOf } from './history/long-replays.js';
 import type { Windows } from './history/windows.js';
 
 type Content = ReturnType<WrittenScenario['with']>;
@@ -114,9 +114,6 @@ export class SearchedScenario extends WrittenScenario {
     this.file = { ...this.file, steps: withLongerWait(this.undisturbed, ns).steps };
   }
 }
-
-const innerStepsOf = (step: WrittenStep, key: string): readonly WrittenStep[] =>
-  Array.isArray(step[key]) ? (step[key] as readonly WrittenStep[]) : [];
 
 const longestWaitOf = (step: WrittenStep): number =>
   Math.max(waitOf(step), ...NESTING.flatMap((key) => innerStepsOf(step, key).map(longestWaitOf)));

@@ -66,12 +66,14 @@ export const caveatsOf = ({ file, history }: LongReplay): CaveatGroup[] =>
     detail: `${file || 'the history'} ${text}`,
   }));
 
-const innerOf = (step: WrittenStep, key: string): readonly WrittenStep[] =>
+export const innerStepsOf = (step: WrittenStep, key: string): readonly WrittenStep[] =>
   Array.isArray(step[key]) ? (step[key] as readonly WrittenStep[]) : [];
 
 function faultsIn(step: WrittenStep): WrittenFault[] {
   const fault = step['fault'] as WrittenFault | undefined;
-  return fault?.['replay'] === undefined ? NESTING.flatMap((key) => innerOf(step, key).flatMap(faultsIn)) : [fault];
+  return fault?.['replay'] === undefined
+    ? NESTING.flatMap((key) => innerStepsOf(step, key).flatMap(faultsIn))
+    : [fault];
 }
 
 function playedBy(fault: WrittenFault, source: ScenarioText) {
@@ -115,7 +117,7 @@ function without(steps: readonly WrittenStep[], gone: ReadonlyMap<WrittenFault, 
     const key = ['lift', ...NESTING].find((name) => name in step);
     if (key === undefined) return [step];
     const left =
-      key === 'lift' ? [step[key]!].flat().filter((id) => !ids.includes(id)) : without(innerOf(step, key), gone);
+      key === 'lift' ? [step[key]!].flat().filter((id) => !ids.includes(id)) : without(innerStepsOf(step, key), gone);
     return left.length === 0 ? [] : [{ ...step, [key]: left }];
   });
 }

@@ -1,6 +1,14 @@
 // Which share of a history a search has played, and what that part and the rest were like.
 
-import { type NetworkHistory, type TimeSpan, countBelow, outagesOf, rateSteps } from '@netreel/host';
+import {
+  ALWAYS_PPM,
+  type NetworkHistory,
+  type TimeSpan,
+  countBelow,
+  mergedSpans,
+  outagesOf,
+  rateSteps,
+} from '@netreel/host';
 import type { StepSeries } from '@netreel/sim';
 import { sumsOf } from './episodes.js';
 import { spread } from './signals.js';
@@ -37,17 +45,11 @@ export interface HistorySummary {
 
 /** Loss is summed in so many bins a window. */
 const LOSS_BINS = 8;
-const ALL_PPM = 1_000_000;
 
 export function historySummary(windows: Windows, spans: readonly TimeSpan[], missedWindows: number): HistorySummary {
   const { replays, lengthNs, windowNs } = windows;
   const sorted = [...spans].sort((a, b) => a.fromNs - b.fromNs);
-  const played: TimeSpan[] = [];
-  for (const span of sorted) {
-    const last = played.at(-1);
-    if (last === undefined || last.untilNs < span.fromNs) played.push(span);
-    else played[played.length - 1] = { ...last, untilNs: Math.max(last.untilNs, span.untilNs) };
-  }
+  const played = mergedSpans(spans);
   const rest = [...played, { fromNs: lengthNs }]
     .map(({ fromNs }, place) => ({ fromNs: played[place - 1]?.untilNs ?? 0, untilNs: fromNs }))
     .filter(({ fromNs, untilNs }) => fromNs < untilNs);
@@ -113,7 +115,7 @@ function visit(
 function worstLossOf(lossPpm: StepSeries, spans: readonly TimeSpan[], windowNs: number): number {
   const binNs = windowNs / LOSS_BINS;
   const bins = new Float32Array(Math.ceil(lossPpm.periodNs / binNs));
-  visit(lossPpm, spans, (ppm, fromNs, untilNs) => spread(bins, fromNs / binNs, untilNs / binNs, ppm / ALL_PPM));
+  visit(lossPpm, spans, (ppm, fromNs, untilNs) => spread(bins, fromNs / binNs, untilNs / binNs, ppm / ALWAYS_PPM));
   const most = sumsOf(bins).reduce((a, sum, bin, sums) => Math.max(a, sum - (sums[bin - LOSS_BINS] ?? 0)), 0);
   return Number((most / LOSS_BINS).toPrecision(3));
 }

@@ -1,9 +1,8 @@
 // How rough a history is in each bin of time, in several respects. 0 is its usual state, and 1 is as bad as an outage.
 
-import { type HistoryPath, type NetworkHistory, outagesOf, rateSteps } from '@netreel/host';
+import { ALWAYS_PPM, type HistoryPath, type NetworkHistory, outagesOf, rateSteps } from '@netreel/host';
 import { MILLISECOND, type StepSeries } from '@netreel/sim';
 
-const ALL_PPM = 1_000_000;
 /** A delay or a rate that is 2^6 times worse than usual counts as much as an outage. */
 const DOUBLINGS = 6;
 /** Delays far below this one differ by factors that no program notices. */
@@ -53,10 +52,10 @@ function addPath(path: HistoryPath, binNs: number, adderFor: (kind: string) => A
   }
   const { delayNs, lossPpm } = path;
   const rate = path.bitsPerSecond && rateSteps(path.bitsPerSecond, binNs);
-  const [usualNs, usualPpm, usualRate] = [usualOf(delayNs), usualOf(lossPpm) % ALL_PPM, usualOf(rate)];
+  const [usualNs, usualPpm, usualRate] = [usualOf(delayNs), usualOf(lossPpm) % ALWAYS_PPM, usualOf(rate)];
   const doublings = (ratio: number): number => Math.min(Math.log2(ratio) / DOUBLINGS, 2);
   addSeries(delayNs, adderFor('delay'), (ns) => doublings((ns + LEAST_DELAY_NS) / (usualNs + LEAST_DELAY_NS)));
-  addSeries(lossPpm, adderFor('loss'), (ppm) => (ppm === ALL_PPM ? 0 : Math.sqrt((ppm - usualPpm) / ALL_PPM)));
+  addSeries(lossPpm, adderFor('loss'), (ppm) => (ppm === ALWAYS_PPM ? 0 : Math.sqrt((ppm - usualPpm) / ALWAYS_PPM)));
   addSeries(rate, adderFor('rate'), (bits) => Math.min(doublings(usualRate / bits), 1));
 }
 

@@ -39,7 +39,7 @@ type OneWay = PathSeries & { readonly outages: readonly TimeSpan[] };
 
 const unpacked = new WeakMap<PackedSeries, OneWay>();
 
-const seriesOf = ({ series }: PathReplay, lab: LabSpec): PackedSeries =>
+export const packedSeriesOf = ({ series }: PathReplay, lab: LabSpec): PackedSeries =>
   typeof series === 'string' ? (lab.histories![series] as PackedSeries) : series;
 
 function oneWayIn(packed: PackedSeries): OneWay {
@@ -52,14 +52,14 @@ function oneWayIn(packed: PackedSeries): OneWay {
 
 export function isInOutage(effect: PathReplay, lab: LabSpec, at: SimTime): boolean {
   const playedNs = at - effect.beganAt!;
-  return oneWayIn(seriesOf(effect, lab)).outages.some(
+  return oneWayIn(packedSeriesOf(effect, lab)).outages.some(
     ({ fromNs, untilNs }) => fromNs <= playedNs && playedNs < untilNs,
   );
 }
 
 export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
   const { beganAt = 0, lengthNs } = effect;
-  const { delayNs, lossPpm, bitsPerSecond: rate, outages } = oneWayIn(seriesOf(effect, place.lab));
+  const { delayNs, lossPpm, bitsPerSecond: rate, outages } = oneWayIn(packedSeriesOf(effect, place.lab));
   const serialise = rate && serialiserOf(rate);
   const queue =
     serialise

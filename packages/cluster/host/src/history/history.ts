@@ -1,8 +1,7 @@
 // A network's past, whatever has recorded it. Times are nanoseconds since its beginning.
 
 import { type DeliverySlots, type StepSeries, squareRoot } from '@netreel/sim';
-
-const ALL_PPM = 1_000_000;
+import { ALWAYS_PPM } from '../fault/effects/spelling.js';
 
 /** Each series lasts as long as its history. An absent one was not recorded. */
 export interface PathSeries {
@@ -53,7 +52,7 @@ export interface NetworkHistory {
 export function oneWayOf(path: PathSeries): PathSeries {
   const { isRoundTrip, delayNs, lossPpm } = path;
   if (!isRoundTrip) return path;
-  const lostOneWay = (ppm: number): number => Math.round(ALL_PPM * (1 - squareRoot(1 - ppm / ALL_PPM)));
+  const lostOneWay = (ppm: number): number => Math.round(ALWAYS_PPM * (1 - squareRoot(1 - ppm / ALWAYS_PPM)));
   return {
     ...path,
     isRoundTrip: false,
@@ -67,14 +66,18 @@ export const stepsOf = (rate: PathSeries['bitsPerSecond']): StepSeries | undefin
 
 /** When everything was lost, or the rate was 0. */
 export function outagesOf({ lossPpm, bitsPerSecond }: Pick<PathSeries, 'lossPpm' | 'bitsPerSecond'>): TimeSpan[] {
-  const spans = [...spansWith(lossPpm, ALL_PPM), ...spansWith(stepsOf(bitsPerSecond), 0)];
-  const outages: TimeSpan[] = [];
-  for (const span of spans.sort((one, other) => one.fromNs - other.fromNs)) {
-    const last = outages.at(-1);
-    if (last === undefined || last.untilNs < span.fromNs) outages.push(span);
-    else outages[outages.length - 1] = { fromNs: last.fromNs, untilNs: Math.max(last.untilNs, span.untilNs) };
+  return mergedSpans([...spansWith(lossPpm, ALWAYS_PPM), ...spansWith(stepsOf(bitsPerSecond), 0)]);
+}
+
+/** In the order of time, with one span for those that overlap or touch. */
+export function mergedSpans(spans: readonly TimeSpan[]): TimeSpan[] {
+  const merged: TimeSpan[] = [];
+  for (const span of [...spans].sort((one, other) => one.fromNs - other.fromNs)) {
+    const last = merged.at(-1);
+    if (last === undefined || last.untilNs < span.fromNs) merged.push(span);
+    else merged[merged.length - 1] = { fromNs: last.fromNs, untilNs: Math.max(last.untilNs, span.untilNs) };
   }
-  return outages;
+  return merged;
 }
 
 function spansWith(series: StepSeries | undefined, value: number): TimeSpan[] {

@@ -1,10 +1,10 @@
 // The samples of a recording as the paths of a history.
 
-import { type HistoryPath, type TimeSpan, outagesOf, valueAt } from '@netreel/host';
+import { ALWAYS_PPM, type HistoryPath, type TimeSpan, outagesOf, valueAt } from '@netreel/host';
 import { MILLISECOND, type StepSeries } from '@netreel/sim';
 import { RECORDER } from '../record/paths/path-log.js';
 import type { PathSample } from '../record/paths/read-paths.js';
-import { ALL_PPM, SeriesBuilder } from './series.js';
+import { SeriesBuilder } from './series.js';
 
 /** In a lab, clients outside of the hosts run there. */
 export const OUTSIDE = 'router';
@@ -55,7 +55,7 @@ function lossesOf(samples: readonly PathSample[], nsOf: Clock, lengthNs: number)
   const reachOf = (earlier?: PathSample, later?: PathSample): number =>
     earlier && later ? Math.min(REACH_MS, (later.atMs - endOf(earlier)) / 2) : 0;
   for (const [place, sample] of samples.entries()) {
-    series.add(nsOf(sample.atMs - reachOf(samples[place - 1], sample)), (ALL_PPM * sample.lost) / sample.sent);
+    series.add(nsOf(sample.atMs - reachOf(samples[place - 1], sample)), (ALWAYS_PPM * sample.lost) / sample.sent);
     series.add(nsOf(endOf(sample) + reachOf(sample, samples[place + 1])), 0);
   }
   return series.until(lengthNs)!;
@@ -67,7 +67,7 @@ function withOutages(losses: StepSeries, outages: readonly TimeSpan[]): StepSeri
   let next = 0;
   for (const ns of times.sort((a, b) => a - b)) {
     while ((outages[next]?.untilNs ?? Infinity) <= ns) next++;
-    series.add(ns, (outages[next]?.fromNs ?? Infinity) <= ns ? ALL_PPM : valueAt(losses, ns));
+    series.add(ns, (outages[next]?.fromNs ?? Infinity) <= ns ? ALWAYS_PPM : valueAt(losses, ns));
   }
   return series.until(losses.periodNs)!;
 }

@@ -1,6 +1,7 @@
 // The delay, loss and rate that the links and faults of a run gave each pair of its hosts.
 
 import {
+  ALWAYS_PPM,
   type FaultRule,
   type HistoryPath,
   LinkPaths,
@@ -14,7 +15,7 @@ import {
 import { TableError } from '@netreel/scenario';
 import { type LabSpec, type LinkSpec, MILLISECOND, Underlay, isClusterHost, isMeshLink, isSwitch } from '@netreel/sim';
 import { type Stage, linkStage, ruleStage } from './run-stages.js';
-import { ALL_PPM, SeriesBuilder } from './series.js';
+import { SeriesBuilder } from './series.js';
 
 export interface RuleSpan {
   readonly rule: FaultRule;
@@ -93,11 +94,11 @@ function seriesOf(lab: LabSpec, run: RunNetwork, routings: readonly Routing[], o
       for (const stage of stages.filter((each) => isAt(each, ns))) {
         const playedNs = ns - stage.fromNs;
         delayNs += Math.max(0, valueAt(stage.delayNs, playedNs) - (stage.replacedNs ?? 0));
-        kept *= 1 - valueAt(stage.lossPpm, playedNs) / ALL_PPM;
+        kept *= 1 - valueAt(stage.lossPpm, playedNs) / ALWAYS_PPM;
         if (stage.bitsPerSecond !== undefined) rate = Math.min(rate, valueAt(stage.bitsPerSecond, playedNs));
       }
       delays.add(ns - run.beganNs, delayNs);
-      losses.add(ns - run.beganNs, ALL_PPM * (1 - kept));
+      losses.add(ns - run.beganNs, ALWAYS_PPM * (1 - kept));
       rates.add(ns - run.beganNs, rate);
     }
   }

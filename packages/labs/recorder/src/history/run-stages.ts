@@ -1,9 +1,8 @@
 // What one link or one rule adds to a path.
 
-import { type PackedSeries, meanOf, oneWayOf, rateSteps, unpackSeries } from '@netreel/host';
-import { type LabSpec, type LinkSpec, SECOND, type StepSeries } from '@netreel/sim';
+import { ALWAYS_PPM, meanOf, oneWayOf, packedSeriesOf, rateSteps, unpackSeries } from '@netreel/host';
+import { type LabSpec, type LinkSpec, SECOND, type StepSeries, hasTrace } from '@netreel/sim';
 import type { RuleSpan } from './run-paths.js';
-import { ALL_PPM } from './series.js';
 
 /** Its series count from `fromNs`. */
 export interface Stage {
@@ -16,16 +15,16 @@ export interface Stage {
   readonly bitsPerSecond?: number | StepSeries | undefined;
 }
 
-export function linkStage({ delayNs, lossPpm, bitsPerSecond }: LinkSpec, tracesBeganNs: number | undefined): Stage {
+export function linkStage(link: LinkSpec, tracesBeganNs: number | undefined): Stage {
+  const { delayNs, lossPpm, bitsPerSecond } = link;
   const always = { fromNs: 0, untilNs: Infinity };
-  if (![delayNs, lossPpm, bitsPerSecond].some((value) => typeof value === 'object'))
-    return { ...always, delayNs, lossPpm, bitsPerSecond: ratesOf(bitsPerSecond) };
+  if (!hasTrace(link)) return { ...always, delayNs, lossPpm, bitsPerSecond: ratesOf(bitsPerSecond) };
   if (tracesBeganNs === undefined) return { ...always, bitsPerSecond: bitsPerSecond && meanOf(bitsPerSecond) };
   return { ...always, fromNs: tracesBeganNs, delayNs, lossPpm, bitsPerSecond: ratesOf(bitsPerSecond) };
 }
 
 export function ruleStage(lab: LabSpec, { rule: { effect, chancePpm }, ...span }: RuleSpan, latencyNs: number): Stage {
-  const chance = chancePpm / ALL_PPM;
+  const chance = chancePpm / ALWAYS_PPM;
   if (effect.kind === 'delay') return { ...span, delayNs: chance * effect.delayNs };
   if (effect.kind === 'bandwidth') return { ...span, bitsPerSecond: effect.bitsPerSecond };
   if (effect.kind === 'burst-loss') {
@@ -33,8 +32,7 @@ export function ruleStage(lab: LabSpec, { rule: { effect, chancePpm }, ...span }
     return { ...span, lossPpm: chance * (bad * effect.badLossPpm + (1 - bad) * effect.goodLossPpm) };
   }
   if (effect.kind !== 'replay') return { ...span, lossPpm: chancePpm };
-  const packed = typeof effect.series === 'string' ? (lab.histories![effect.series] as PackedSeries) : effect.series;
-  const { delayNs, lossPpm, bitsPerSecond } = oneWayOf(unpackSeries(packed));
+  const { delayNs, lossPpm, bitsPerSecond } = oneWayOf(unpackSeries(packedSeriesOf(effect, lab)));
   return { ...span, delayNs, replacedNs: latencyNs, lossPpm, bitsPerSecond: ratesOf(bitsPerSecond) };
 }
 

@@ -2,8 +2,6 @@
 
 import type { StepSeries } from '@netreel/sim';
 
-export const ALL_PPM = 1_000_000;
-
 export class SeriesBuilder {
   private readonly timesNs: number[] = [];
   private readonly values: number[] = [];

@@ -54,3 +54,12 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])('history %d is the same as a table and as a ru
   expect(readHistoryText(historyTable(history))).toEqual(history);
   expect(readHistoryText(carriedText(history))).toEqual(history);
 });
+
+it('reads a history as format 1 has stored it', () => {
+  const stored =
+    '{"netreel-history":1,"format":"ping","lengthNs":90,"downtimes":[],"notes":[],"caveats":[],"paths":['
+    + '{"from":"","to":"db","isRoundTrip":true,"delayNs":{"timesNs":"a,0,3,2","values":"a,1,10,-z","periodNs":90}}]}';
+  expect(readHistoryText(stored).paths).toEqual([
+    { from: '', to: 'db', isRoundTrip: true, delayNs: { timesNs: [0, 30, 50], values: [10, 370, 20], periodNs: 90 } },
+  ]);
+});

@@ -1,9 +1,7 @@
 // A part of a history as a history of its own.
 
-import { type HistoryPath, type NetworkHistory, countBelow } from '@netreel/host';
+import { ALWAYS_PPM, type HistoryPath, type NetworkHistory, countBelow } from '@netreel/host';
 import { type DeliverySlots, MILLISECOND, type StepSeries } from '@netreel/sim';
-
-const ALL_PPM = 1_000_000;
 
 /** `fromNs` lies within the history. The part ends with it, if `untilNs` lies beyond. */
 export function windowOf(history: NetworkHistory, fromNs: number, untilNs: number): NetworkHistory {
@@ -30,7 +28,9 @@ function pathWindow({ delayNs, lossPpm, bitsPerSecond, ...path }: HistoryPath, f
     bitsPerSecond && ('values' in bitsPerSecond ? cut(bitsPerSecond) : slotsWindow(bitsPerSecond, fromNs, untilNs));
   // A queue that nothing ever leaves has lost all of it.
   const isStalled = rate !== undefined && ('values' in rate ? rate.values : rate.slotsMs).every((value) => value === 0);
-  const losses = isStalled ? { timesNs: [0], values: [ALL_PPM], periodNs: untilNs - fromNs } : lossPpm && cut(lossPpm);
+  const losses = isStalled
+    ? { timesNs: [0], values: [ALWAYS_PPM], periodNs: untilNs - fromNs }
+    : lossPpm && cut(lossPpm);
   return {
     ...path,
     ...(delayNs && { delayNs: cut(delayNs) }),

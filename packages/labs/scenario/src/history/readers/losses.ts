@@ -1,7 +1,8 @@
 // The losses of single probes as outages and as rates. A probe that chance has dropped says nothing about the packets
 // beside it, so only a run of losses that chance does not explain is an outage.
 
-import { ALL_PPM, Steps } from './samples.js';
+import { ALWAYS_PPM } from '@netreel/host';
+import { Steps } from './samples.js';
 
 /** In place of a round trip. */
 export const LOST = -1;
@@ -49,7 +50,7 @@ export function lossesOf(probes: Probes): Steps {
     const first = head.first - Math.min(margin, before ? Math.floor((head.first - before.end) / 2) : head.first);
     const end =
       tail.end + Math.min(margin, after ? Math.ceil((after.first - tail.end) / 2) : outcomes.length - tail.end);
-    steps.add(timesMs[first]!, Math.round((ALL_PPM * lostIn(spell)) / (end - first)));
+    steps.add(timesMs[first]!, Math.round((ALWAYS_PPM * lostIn(spell)) / (end - first)));
     steps.add(endOf(probes, end, head.isOutage), 0);
   }
   return steps;

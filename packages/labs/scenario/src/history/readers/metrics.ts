@@ -1,11 +1,11 @@
 // The series of a monitoring system as a history. Their names, units and values say what they measure.
 
-import type { NetworkHistory } from '@netreel/host';
+import { ALWAYS_PPM, type NetworkHistory } from '@netreel/host';
 import { MICROSECOND, MILLISECOND, SECOND } from '@netreel/sim';
 import { TableError } from '../../links/table.js';
 import { choices } from '../../similar.js';
 import { LOST, lossesOf } from './losses.js';
-import { ALL_PPM, type SampledPath, Steps, medianOf, sampledHistory } from './samples.js';
+import { type SampledPath, Steps, medianOf, sampledHistory } from './samples.js';
 
 export type Labels = Readonly<Record<string, string>>;
 
@@ -97,7 +97,7 @@ function probeOf(metrics: readonly Metric[]): Probe {
 function readingOf({ name, labels, timesMs, values, unit }: Metric): Reading | undefined {
   const reading = (kind: Reading['kind'], rank: number, convert: (value: number) => number): Reading | undefined => {
     const converted = values.map((value) => Math.round(convert(value)));
-    const fits = converted.every((value) => value >= 0 && (kind !== 'loss' || value <= ALL_PPM));
+    const fits = converted.every((value) => value >= 0 && (kind !== 'loss' || value <= ALWAYS_PPM));
     return fits ? { kind, name, rank, timesMs, values: converted } : undefined;
   };
   const suffix = DURATION.exec(name)?.[1] as keyof typeof UNITS_NS | undefined;
@@ -108,14 +108,14 @@ function readingOf({ name, labels, timesMs, values, unit }: Metric): Reading | u
   }
   // ping_exporter has given a ratio under this name.
   const isPercent = /percent|pct/.test(name) && (name !== 'ping_loss_percent' || values.some((value) => value > 1));
-  const unitPpm = unit === 'ppm' ? 1 : isPercent ? ALL_PPM / 100 : ALL_PPM;
-  const [loss, success] = [(value: number) => value * unitPpm, (value: number) => ALL_PPM - value * unitPpm];
+  const unitPpm = unit === 'ppm' ? 1 : isPercent ? ALWAYS_PPM / 100 : ALWAYS_PPM;
+  const [loss, success] = [(value: number) => value * unitPpm, (value: number) => ALWAYS_PPM - value * unitPpm];
   if (/loss(?!.*_total$)/i.test(name)) return reading('loss', RANK.exact, loss);
   if (name.endsWith('_success')) return reading('loss', RANK.mean, success);
   // Beside a probe's own result, this is the state of its exporter.
   if (name === 'up') return reading('loss', RANK.named, success);
   // Without a name, a share may be anything, unless it is all or nothing, and mostly all.
-  const isAllOrNothing = values.every((value) => value === 0 || value * unitPpm === ALL_PPM);
+  const isAllOrNothing = values.every((value) => value === 0 || value * unitPpm === ALWAYS_PPM);
   return name === '' && isAllOrNothing && medianOf(values)! > 0 ? reading('loss', RANK.guessed, success) : undefined;
 }
 
@@ -151,7 +151,7 @@ function counterReadings(metrics: readonly Metric[]): Reading[] {
   };
   return [
     sum && count && ratios(sum, count, 'round trip', (seconds) => seconds * SECOND),
-    count && requests && ratios(count, requests, 'loss', (share) => Math.max(0, 1 - share) * ALL_PPM),
+    count && requests && ratios(count, requests, 'loss', (share) => Math.max(0, 1 - share) * ALWAYS_PPM),
   ].filter((reading): reading is Reading => reading !== undefined && reading.values.length > 0);
 }
 
@@ -160,19 +160,19 @@ function pathOf({ readings, isIcmp }: Probe): Omit<SampledPath, 'from' | 'to'> {
   // A probe that fails reports a round trip of 0.
   const loss = readings.find(({ kind }) => kind === 'loss') ?? {
     timesMs: trips!.timesMs,
-    values: trips!.values.map((ns) => (ns === 0 ? ALL_PPM : 0)),
+    values: trips!.values.map((ns) => (ns === 0 ? ALWAYS_PPM : 0)),
   };
   const { timesMs, values } = loss;
   const intervalMs = medianOf(timesMs.slice(1).map((ms, place) => ms - timesMs[place]!)) ?? 1000;
   const untilMs = Math.max(...readings.map((reading) => reading.timesMs.at(-1)!)) + intervalMs;
-  const failed = new Set(timesMs.filter((_, place) => values[place] === ALL_PPM));
+  const failed = new Set(timesMs.filter((_, place) => values[place] === ALWAYS_PPM));
   const roundTripsNs = new Steps();
   trips?.timesMs.forEach((ms, place) => {
     const ns = trips.values[place]!;
     if (ns > 0 && !failed.has(ms)) roundTripsNs.add(ms, Math.round(ns / MICROSECOND) * MICROSECOND);
   });
   let lossesPpm = new Steps();
-  if (isIcmp && values.every((ppm) => ppm === 0 || ppm === ALL_PPM))
+  if (isIcmp && values.every((ppm) => ppm === 0 || ppm === ALWAYS_PPM))
     lossesPpm = lossesOf({ timesMs, outcomes: values.map((ppm) => ppm && LOST), untilMs });
   else {
     timesMs.forEach((ms, place) => {

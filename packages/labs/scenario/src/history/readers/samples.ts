@@ -5,7 +5,6 @@ import { MICROSECOND, MILLISECOND, type StepSeries } from '@netreel/sim';
 import { TableError } from '../../links/table.js';
 import { checkedLength } from './timing.js';
 
-export const ALL_PPM = 1_000_000;
 /** Of all paths together. */
 export const SAMPLES_MAX = 10_000_000;
 /** Samples that are so far apart keep their times to the millisecond, and others to the microsecond. */
