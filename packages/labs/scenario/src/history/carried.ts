@@ -20,13 +20,12 @@ export function carriedText(history: NetworkHistory): string {
 
 /** Throws a TableError. */
 export function readCarried(text: string): NetworkHistory {
-  let history: Carried;
   try {
-    history = JSON.parse(text) as Carried;
+    const { 'netreel-history': format, paths, ...rest } = JSON.parse(text) as Carried;
+    if (format <= FORMAT)
+      return { ...rest, paths: paths.map(({ from, to, ...series }) => ({ from, to, ...unpackSeries(series) })) };
   } catch (error) {
     throw new TableError(`this stored history is damaged: ${(error as Error).message}`);
   }
-  const { 'netreel-history': format, paths, ...rest } = history;
-  if (format > FORMAT) throw new TableError('a later release of Netreel has stored this history');
-  return { ...rest, paths: paths.map(({ from, to, ...series }) => ({ from, to, ...unpackSeries(series) })) };
+  throw new TableError('a later release of Netreel has stored this history');
 }

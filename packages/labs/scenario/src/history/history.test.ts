@@ -63,3 +63,11 @@ it('reads a history as format 1 has stored it', () => {
     { from: '', to: 'db', isRoundTrip: true, delayNs: { timesNs: [0, 30, 50], values: [10, 370, 20], periodNs: 90 } },
   ]);
 });
+
+it.each([
+  ['{"netreel-history":1,"paths":[', 'this stored history is damaged'],
+  ['{"netreel-history":1}', 'this stored history is damaged'],
+  ['{"netreel-history":2}', 'a later release of Netreel'],
+])('refuses the stored history %s', (text, problem) => {
+  expect(() => readHistoryText(text)).toThrow(problem);
+});
