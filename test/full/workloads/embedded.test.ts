@@ -116,9 +116,9 @@ it.each([
 );
 
 itInRelease(
-  'docs/chaos/checked-workloads.md tests SQLite',
+  'docs/chaos/embedded-stores.md tests SQLite',
   async () => {
-    const example = blocksOf('docs/chaos/checked-workloads.md', 'yaml sqlite.yaml')[0]!;
+    const example = blocksOf('docs/chaos/embedded-stores.md', 'yaml sqlite.yaml')[0]!;
     const environment = { NETREEL_IMAGE_STORE: await testImageStore('sqlite-3.53.4') };
     const outputOf = (text: string) => {
       writeFileSync(join(folder, 'sqlite.yaml'), text.replace('my-sqlite', 'test/sqlite-3.53.4'));
