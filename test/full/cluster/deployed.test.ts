@@ -1,4 +1,4 @@
-// A run deployed as deploy/README.md says, with TLS and accounts: verdicts, lost hosts, monitoring, access rights.
+// A run deployed as the manual says, with TLS and accounts: verdicts, lost hosts, monitoring, access rights.
 
 import { once } from 'node:events';
 import { readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,8 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
 (canDeploy ? describe : describe.skip)('a deployed run (needs Redis 7, NATS and openssl)', () => {
   const shell = terminal();
   const deployment = new Deployment(join(shell.folder, 'etc'));
-  const [setUp, , , runByHand] = blocksOf('deploy/README.md', 'sh');
+  const [setUp] = blocksOf('deploy/README.md', 'sh');
+  const [runByHand] = blocksOf('docs/reference/deployment.md', 'sh');
   const ports = { 6379: 0, 4222: 0 };
   const etc = { '/etc/netreel': deployment.folder };
   const redis = (account: string | undefined, ...words: string[]): Promise<string> =>
