@@ -56,6 +56,43 @@ const newest = (scenario, version) => ({
 const anomaly = (check) =>
   new RegExp(`^${check}: (?!no (first read|final read|history|setup)|nothing succeeded|a client was ended|undecided)`);
 
+/** By a case's name: what its public report says, and the report's address. */
+export const REPORTS = {
+  'redis-waitaof': ['`WAITAOF` returns before the sync', 'https://github.com/redis/redis/pull/13793'],
+  'nats-deferred-sync': [
+    'JetStream acknowledges messages that it has not synced',
+    'https://github.com/nats-io/nats-server/issues/7564',
+  ],
+  'etcd-old-leader': ['a leader that was stuck ends renewed leases', 'https://github.com/etcd-io/etcd/issues/15247'],
+  'etcd-early-answer': [
+    'a lone member acknowledges a write before its log has it',
+    'https://github.com/etcd-io/etcd/issues/14370',
+  ],
+  'sqlite-wal-reset': ['a checkpoint misses a reset of the log', 'https://sqlite.org/wal.html#walresetbug'],
+  'postgres-serializable': ["serializable transactions have a G2-item, in Jepsen's analysis of 12.3"],
+  'redis-manifest': ['the folder of a new manifest is not synced', 'https://github.com/redis/redis/pull/10737'],
+  'etcd-compaction': ['the revision goes back', 'https://github.com/etcd-io/etcd/issues/17780'],
+  'sqlite-savepoint': [
+    'frames lack checksums after the rollback of a savepoint',
+    'https://sqlite.org/releaselog/3_50_2.html',
+  ],
+  'postgres-in-place': ['an update in place of the catalogue is lost', 'https://www.postgresql.org/docs/release/15.9/'],
+  'postgres-merge-isolation': [
+    '`MERGE` omits a serialization failure',
+    'https://www.postgresql.org/docs/release/15.18/',
+  ],
+  'postgres-gin-conflicts': [
+    'conflicts are missed in GIN indexes and bitmap scans',
+    'https://www.postgresql.org/docs/release/15.4/',
+  ],
+  'etcd-watch-deletion': ['etcd 18089', 'https://github.com/etcd-io/etcd/issues/18089'],
+  'etcd-watch-slow': ['etcd 17529', 'https://github.com/etcd-io/etcd/issues/17529'],
+  'etcd-watch-crash': ['etcd 19179', 'https://github.com/etcd-io/etcd/issues/19179'],
+  'etcd-watch-snapshot': ['etcd 20221', 'https://github.com/etcd-io/etcd/issues/20221'],
+  'etcd-watch-revision': ['etcd 17780', 'https://github.com/etcd-io/etcd/issues/17780'],
+  'etcd-watch-replay': ['etcd 15271', 'https://github.com/etcd-io/etcd/issues/15271'],
+};
+
 /** In the order of the table. */
 export const CASES = [
   ...planted('raft', [

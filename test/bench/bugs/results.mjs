@@ -2,6 +2,7 @@
 
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { REPORTS } from './cases.mjs';
 
 const GENERATED = /(?<=<!-- pnpm bench:bugs writes from here -->\n)[^]*(?=<!-- to here -->)/;
 const COLUMNS = {
@@ -13,6 +14,7 @@ const COLUMNS = {
   foundBy: 'Found by',
   fixed: 'Runs of the fixed release without a finding',
   build: 'Build',
+  report: 'Report',
 };
 /** A writer holds the lock for milliseconds, so an older lock is that of a killed process. */
 const STALE_LOCK_MS = 10_000;
@@ -70,9 +72,14 @@ export async function writeResults(path, cases, measured, build) {
 
 const bugOf = ({ name }) => `\`${name}\``;
 
+function reportOf({ name }) {
+  const [words = '', address] = REPORTS[name] ?? [];
+  return address === undefined ? words : `[${words}](${address})`;
+}
+
 function descriptionOf(each) {
   const { release, isInView, isCorrectOnly, broken } = each;
-  const named = { bug: bugOf(each), release };
+  const named = { bug: bugOf(each), release, report: reportOf(each) };
   if (isCorrectOnly) return { ...named, inView: '-', seeds: 'no known bug', cpu: '-', foundBy: '-' };
   return { ...named, inView: isInView ? 'yes' : 'no', ...(broken === undefined && { fixed: 'no fixed release' }) };
 }

@@ -34,6 +34,8 @@ it('keeps the cells of other searches, also of those that write at the same time
     write(`{ 'no-fsync': ${fixed} }`, 'a'),
     write(`{ 'no-fence': ${fixed} }`, 'b'),
   ]);
-  expect(rowOf('no-fsync')).toBe('| `no-fsync` | planted | yes | 1 of 2 | 7, none in 90 | aimed | 50 | a |');
-  expect(rowOf('no-fence')).toBe('| `no-fence` | planted | yes | 1 of 2 | 7, none in 90 | aimed | 50 | a; fixed: b |');
+  expect(rowOf('no-fsync')).toBe('| `no-fsync` | planted | yes | 1 of 2 | 7, none in 90 | aimed | 50 | a |  |');
+  expect(rowOf('no-fence')).toBe(
+    '| `no-fence` | planted | yes | 1 of 2 | 7, none in 90 | aimed | 50 | a; fixed: b |  |',
+  );
 });
