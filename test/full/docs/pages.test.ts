@@ -68,6 +68,15 @@ it('docs/experiments/README.md leads from a question to a table', async () => {
   await expectTranscript('docs/experiments/README.md');
 });
 
+it.each([
+  ['docs/labs/scenarios.md', 'page.yaml'],
+  ['docs/experiments/capacity.md', 'shop.yaml'],
+  ['docs/experiments/requests.md', 'visitors.yaml'],
+])('%s shows what its first scenario prints', async (page, file) => {
+  writeFileSync(join(folder, file), blocksOf(page, 'yaml')[0]!);
+  await expectTranscript(page);
+});
+
 it('docs/diagnose/symptoms.md finds the cause of each symptom', async () => {
   writeFileSync(join(folder, 'broken.yaml'), blocksOf('docs/diagnose/symptoms.md', 'yaml')[0]!);
   await type('netreel run broken.yaml');
