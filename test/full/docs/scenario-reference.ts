@@ -41,6 +41,28 @@ function keysOf(
   ]);
 }
 
+type Keys = readonly (readonly [key: string, description: string])[];
+
+/** A mapping with fewer keys is repeated, since that is as short as a reference to it. */
+const SHARED_KEYS_MIN = 3;
+
+/** Lists the keys of a mapping once. A later mapping with the same keys names the first, which `firstWith` keeps. */
+function withoutRepeats(keys: Keys, firstWith: Map<string, string>): Keys {
+  const repeated: string[] = [];
+  return keys.flatMap(([key, description]) => {
+    if (repeated.some((parent) => key.startsWith(parent))) return [];
+    const below = keys.flatMap(([each, text]) => (each.startsWith(`${key}.`) ? [[each.slice(key.length), text]] : []));
+    const content = JSON.stringify(below);
+    const first = firstWith.get(content);
+    if (first === undefined) {
+      if (below.length >= SHARED_KEYS_MIN) firstWith.set(content, key);
+      return [[key, description] as const];
+    }
+    repeated.push(`${key}.`);
+    return [[key, `${description}. It has the keys of ${code(first)}`] as const];
+  });
+}
+
 const keyTable = (keys: Iterable<readonly [string, string]>): string =>
   table(
     ['Key', 'Meaning'],
@@ -59,19 +81,19 @@ const keysBelow = (parent: RegExp): Map<string, string> =>
     [...keysOf(schema)].filter(([key]) => parent.test(key)).map(([key, text]) => [key.replace(parent, ''), text]),
   );
 
-export const keyReference = (): string =>
-  [
-    '## Top level',
-    keyTable([...keysOf(schema)].filter(isOwnKey)),
-    '## Steps',
-    keyTable([...keysOf(schema.definitions.step)].filter(isOwnKey)),
-    '## Events of measures',
-    keyTable(keysBelow(EVENT_KEY)),
-    '## A distribution',
-    keyTable(keysBelow(DISTRIBUTION_KEY)),
-    '## An operation of a workload',
-    keyTable(keysOf(schema.definitions.operation)),
-  ].join('\n\n');
+export function keyReference(): string {
+  const firstWith = new Map<string, string>();
+  const sections = {
+    'Top level': [...keysOf(schema)].filter(isOwnKey),
+    'Steps': [...keysOf(schema.definitions.step)].filter(isOwnKey),
+    'Events of measures': [...keysBelow(EVENT_KEY)],
+    'A distribution': [...keysBelow(DISTRIBUTION_KEY)],
+    'An operation of a workload': [...keysOf(schema.definitions.operation)],
+  };
+  return Object.entries(sections)
+    .map(([title, keys]) => `## ${title}\n\n${keyTable(withoutRepeats(keys, firstWith))}`)
+    .join('\n\n');
+}
 
 export function faultReference(): string {
   const others = [...keysOf(schema.definitions.fault)].filter(([key]) => !(key in FAULT_TABLE));

@@ -1,6 +1,10 @@
 import { checkSizes } from './sizes.js';
 import { expectNone, files, isCode, members, read, sourceOf } from './tree.js';
 
+const GUIDE = /^(docs\/(?!(about|adr|contributing|reference|rules)\/).+\.md|deploy\/README\.md)$/;
+
+const wordsOf = (page: string): number => read(page).match(/\S+/g)!.length;
+
 describe('sizes', () => {
   const code = files.filter(isCode);
 
@@ -9,12 +13,16 @@ describe('sizes', () => {
   });
 
   it('the README has fewer than 1,400 words', () => {
-    expect(read('README.md').match(/\S+/g)!.length).toBeLessThan(1400);
+    expect(wordsOf('README.md')).toBeLessThan(1400);
+  });
+
+  it('a guide has at most 1,500 words', () => {
+    expectNone(files.filter((path) => GUIDE.test(path) && wordsOf(path) > 1500)
+      .map((path) => `${path}: ${wordsOf(path)} words; keep one worked case, and move rules to docs/reference`));
   });
 
   it('the README and the first page on drills have fewer than 2,000 words together', () => {
-    const words = ['README.md', 'docs/drills/README.md'].flatMap((page) => read(page).match(/\S+/g));
-    expect(words.length).toBeLessThan(2000);
+    expect(wordsOf('README.md') + wordsOf('docs/drills/README.md')).toBeLessThan(2000);
   });
 
   it('a package has one index.ts at most', () => {
