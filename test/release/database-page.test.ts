@@ -2,7 +2,7 @@
 
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expectAsInReadme, expectShown } from '../full/docs/shown.js';
+import { expectShown } from '../full/docs/shown.js';
 import { ROOT } from '../support/command.js';
 import { testImageFolders } from '../support/images/store.js';
 import { blocksOf, transcriptOf } from '../support/markdown.js';
@@ -28,12 +28,10 @@ it('docs/chaos/README.md leads from a cluster to a shrunk anomaly, and to the sa
   expect(await type(safe!)).toMatch(/✓ .*5 runs/);
 });
 
-it('README.md and docs/chaos/races.md lead from a released server to its line', async () => {
+it('docs/chaos/races.md leads from a released server to its line', async () => {
   await load('etcd-3.4.16', 'quay.io/coreos/etcd:v3.4.16');
   const [command, shown] = transcriptOf('docs/chaos/races.md')[0]!;
   const output = await type(`! ${command}`);
   expectShown(output, shown);
-  expect(transcriptOf('README.md', 'console anomaly')[0]![0]).toBe(command);
-  expectAsInReadme(output, 'anomaly');
   expect(await type(blocksOf('docs/chaos/races.md', 'sh')[0]!)).toMatch(/raft.go:249[^]*gdb -ix[^]*dlv core/);
 }, 900_000);

@@ -7,7 +7,6 @@ import { dirname, join } from 'node:path';
 import { blocksOf } from '../../support/markdown.js';
 import { isInstalled } from '../../support/terminal.js';
 import { warmTerminal } from '../../support/warm-terminal.js';
-import { expectAsInReadme } from '../docs/shown.js';
 import { ENGINE_GROUP, canStartEngine, testEngine } from '../in-docker/engine.js';
 
 const canRun = canStartEngine && ['ufw', 'nft', 'sshd', 'sudo', 'busybox'].every(isInstalled);
@@ -104,7 +103,8 @@ const runApp = (options = ''): string =>
       timeout 60 sh -c 'until docker ps | grep -q unhealthy; do sleep 0.1; done'`);
     const output = await failing(all);
     onServer(`docker rm -f app; ${runApp()}`);
-    expectAsInReadme(output, 'server');
+    expect(output).toMatch(/✗ db listens only on 127.0.0.1.*\n +breaks app → db:5432 \(DB_HOST\)/);
+    expect(output).toContain('make db listen on 0.0.0.0:5432');
     expect(output).toMatch(/○ app +cache:6379 +CACHE[^]*0 seen working, 2 open only in the clone/);
     const connect = 'docker exec app busybox nc -w 2 198.51.100.7 9100 && echo open || echo closed';
     expect(onServer(connect)).toBe('closed\n');

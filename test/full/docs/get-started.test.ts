@@ -7,7 +7,7 @@ import { itInRelease } from '../../support/extent.js';
 import { testImageFolders } from '../../support/images/store.js';
 import { blocksOf, pageText, patched } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
-import { expectAsInReadme, expectShown } from './shown.js';
+import { expectShown } from './shown.js';
 
 const PAGE = 'docs/drills/README.md';
 const [doctor, copy, init, drillAgain, addToCi, ...untyped] = blocksOf(PAGE, 'sh');
@@ -43,7 +43,6 @@ it('checks the machine and writes the scenario', async () => {
 itInRelease('finds that Redis loses an entry', async () => {
   const output = await type(`rm netreel.yaml; ${init!.trim()} 2>progress.log || echo "exit status $?"`);
   expectShown(output, finding!);
-  expectAsInReadme(output, 'drill');
   expect(output).toMatch(/exit status 1\n$/);
   expect(existsSync(join(site, '.netreel/drills/guestbook/index.html'))).toBe(true);
 });

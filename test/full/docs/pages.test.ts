@@ -61,7 +61,10 @@ itInRelease('docs/diagnose/reach.md tries a switch of the firewall backend, and 
   expect(await type(`${there} ${back}`)).toMatch(/No listening port opens or closes.\s*$/);
 });
 
-it('README.md traces a closed port', () => expectTranscript('README.md'));
+it('README.md breaks an overlay, rewinds the run and replays it', async () => {
+  writeFileSync(join(folder, 'overlay.yaml'), blocksOf('README.md', 'yaml')[0]!);
+  await expectTranscript('README.md');
+});
 
 it('docs/experiments/README.md leads from a question to a table', async () => {
   writeFileSync(join(folder, 'distance.yaml'), blocksOf('docs/experiments/README.md', 'yaml')[0]!);
@@ -99,7 +102,7 @@ describe('a live lab', () => {
     expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() })).toMatch(
       /Welcome to nginx[^]*time=100\./,
     );
-    expect(await type(blockWith('README.md', 'netreel verify'))).toMatch(/ web\n[^]*every one equal/);
+    expect(await type('netreel at last end -- docker ps; netreel verify last')).toMatch(/ web\n[^]*every one equal/);
   });
 
   itWith('curl')('docs/labs/live-labs.md publishes a port', async () => {

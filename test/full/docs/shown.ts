@@ -26,9 +26,6 @@ export function expectShown(output: string, shown: string): void {
 }
 
 /** Expects the output that README.md shows for this use. */
-export function expectAsInReadme(
-  output: string,
-  use: 'search' | 'experiment' | 'anomaly' | 'drill' | 'incident' | 'server',
-): void {
+export function expectAsInReadme(output: string, use: 'experiment' | 'search' | 'history'): void {
   expectShown(output, transcriptOf('README.md', `console ${use}`)[0]![1]);
 }

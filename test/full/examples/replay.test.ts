@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { blocksOf, transcriptOf } from '../../support/markdown.js';
-import { expectShown } from '../docs/shown.js';
+import { expectAsInReadme, expectShown } from '../docs/shown.js';
 
 const folder = join(temporaryFolder(), 'replay');
 const [failing, fixed] = transcriptOf('examples/replay/README.md');
@@ -25,6 +25,8 @@ it('the search finds the slow second, whose scenario fails without the file and 
     expect(command).toBe(failing![0]);
     expectShown(ended.stderr + ended.stdout, shown);
   }
+  expect(transcriptOf('README.md', 'console history')[0]![0].replace('examples/replay/', '')).toBe(failing![0]);
+  expectAsInReadme(ended.stderr + ended.stdout, 'history');
   const stack = ['history: round trip', 'visitors: latency', 'visitors: failures'];
   expect(plotsOf('search.html')).toEqual(stack);
   rmSync(join(folder, 'synthetic.csv'));
