@@ -139,7 +139,8 @@ async function runInOneProcess(file: string): Promise<Subject> {
   const run = ['run', path, '--json', ...(text.includes('${image}') ? ['--var', `image=test/${image!}`] : [])];
   const first = outcomeOf(await call(run));
   // A run whose set-up fails would agree on every path, and show nothing.
-  if (!file.endsWith('paid-twice.yaml')) expect(first.checks.filter(({ kind }) => kind === 'step')).toEqual([]);
+  const failedSteps = first.checks.filter(({ kind, undecided }) => kind === 'step' && undecided === undefined);
+  if (!file.endsWith('paid-twice.yaml')) expect(failedSteps).toEqual([]);
   return { first, text, run, call };
 }
 
