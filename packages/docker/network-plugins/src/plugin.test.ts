@@ -27,6 +27,7 @@ class AgentBench {
       newId: (kind, digits) => `${kind}${this.count++}`.padEnd(digits, '0'),
       emit: (event) => evolvePlugins(this.tables[node]!, event),
       send: (target, message) => {
+        expect(target).not.toBe(node);
         if (this.cut.has(`${node}-${target}`) || this.cut.has(`${target}-${node}`)) return;
         this.agenda.push(this.now + 1_000_000, RANK.timer, 0, this.count++,
           { fire: () => this.hear[target]?.(node, structuredClone(message)) }, undefined, 0, 0);
@@ -86,6 +87,16 @@ describe('routers of Weave', () => {
     bench.run(SECOND);
     const later = take(bench, all[0]!, 'c')!;
     expect([...bench.tables[1]!.weave.taken.keys()]).not.toContain(later);
+  });
+
+  it('ask another host for addresses, while a peer still tells of their own earlier life', () => {
+    const { bench, all } = routers(3);
+    bench.cut.add('0-1').add('0-2');
+    all[0]!.reset();
+    bench.cut.delete('0-1');
+    all[0]!.start();
+    bench.run(SECOND);
+    expect(take(bench, all[0]!, 'a')).toEqual(expect.any(Number));
   });
 
   it.each([[true, 'number'], [false, 'undefined']])('reset one after the other, mended %s, give %s', (fixed, given) => {

@@ -85,9 +85,10 @@ export class WeaveRouter {
       const address = this.ring.take(endpoint);
       if (address !== undefined || host.now() >= until) return address;
       const owners = this.ring.owners();
-      const [donor] = [...this.reached()].filter((peer) => owners.has(peer)).sort();
-      if (donor !== undefined) host.send(this.tables.peers.get(donor)!.node, { type: 'WeaveSpaceAsked',
-        peer: this.tables.self });
+      // After a reset, other peers may still tell of this host's earlier router.
+      const donor = [...this.reached()].filter((peer) => owners.has(peer)).sort()
+        .map((peer) => this.tables.peers.get(peer)!.node).find((node) => node !== host.node);
+      if (donor !== undefined) host.send(donor, { type: 'WeaveSpaceAsked', peer: this.tables.self });
       yield* this.newsOr(Math.min(until, host.now() + ASKED_AGAIN_AFTER_NS));
     }
   }
