@@ -1,6 +1,7 @@
 # A member of etcd that is cut off gives stale reads, on a lossy overlay. Then another loses its power and rejoins.
 hosts: 3
 images: real
+behaviour: fixed # Engine 29 loses the names of a host that was cut off.
 steps:
   - fault: { loss: 5%, plane: data }
   - host1: docker network create -d overlay --attachable net
