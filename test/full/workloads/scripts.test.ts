@@ -63,6 +63,20 @@ describe('steps that are command lines', () => {
     expect((await typed('run', found)).status).toBe(0);
   });
 
+  it("are crashed although another fault's strike comes first", async () => {
+    const other = 'until [ -e /data/go ]; do sleep 0.01; done; touch /data/seen; sleep 1d';
+    const script = ['touch /data/go; sleep 1; rm /data/price; echo 8 >/data/price'];
+    const crash = { 'step': 1, 'by': 'kill', 'after-file-calls': 2 };
+    const steps = [
+      ...[...setUp, `docker run -d --name other -v data:/data busybox sh -c '${other}'`].map((host1) => ({ host1 })),
+      { fault: { 'kill': 'other', 'after-file-calls': 1 } },
+      { workload: { name: 'script', from: 'db', script, dump, crash } },
+    ];
+    writeFileSync(join(folder, 'other.yaml'), JSON.stringify({ hosts: 1, files: { store: '' }, steps }));
+    const { status, stdout } = await typed('run', 'other.yaml');
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/✗ recovery of script: .*\n.*\/data\/price/)]);
+  });
+
   it('find a migration that is noted and never applied, although the dump lacks the note', async () => {
     const store = `[ -e /data/done ] || { touch /data/done; ${double}; }`;
     const { kinds, stderr } = await searched(

@@ -47,12 +47,14 @@ export function isAnswer(record: HistoryRecord): boolean {
 
 /** Whether an operator has to see the event. */
 export function isAnswerEvent(event: AnyRecord): boolean {
-  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event) || isStrike(event);
+  return ANSWERS.has(event.type) || event.type === 'EngineUpgraded' || isOfHostFiles(event)
+    || struckRuleOf(event) !== undefined;
 }
 
-/** Whether a host has added the crash of a rule that waited for it. */
-export function isStrike(event: AnyRecord): boolean {
-  return event.type === 'FaultAdded' && (event as unknown as { rule: { id: string } }).rule.id.endsWith(STRUCK_SUFFIX);
+/** The id of the rule that waited for a crash, if a host adds that crash with this event. */
+export function struckRuleOf(event: AnyRecord): string | undefined {
+  const id = event.type === 'FaultAdded' ? (event as unknown as { rule: { id: string } }).rule.id : '';
+  return id.endsWith(STRUCK_SUFFIX) ? id.slice(0, -STRUCK_SUFFIX.length) : undefined;
 }
 
 /** Whether a file of the host itself changed, and not one of a container or a volume. */

@@ -11,7 +11,7 @@ import {
   assertionEvents,
   isRecord,
 } from '@netreel/sim';
-import { isStrike } from '../operator.js';
+import { struckRuleOf } from '../operator.js';
 import type { Running } from '../scenario/running-command.js';
 import type { Session } from '../scenario/session.js';
 import type { CommandStep, FaultStep, StepResult } from '../scenario/spec.js';
@@ -59,12 +59,13 @@ export class Tester implements FaultControl {
   }
 
   observe(node: number, { body, at: recordedAt }: HistoryRecord): void {
+    const struckRule = struckRuleOf(body);
     if (body.type === 'PowerLost') this.downUntil.set(node, NEVER);
     else if (body.type === 'PowerReturned') this.downUntil.set(node, recordedAt);
-    else if (isStrike(body)) {
+    else if (struckRule !== undefined) {
       for (const running of [...this.port.running.values()]) {
         if (!(running.session instanceof ScriptRunner)) continue;
-        running.session.struck();
+        running.session.struck(struckRule);
         this.port.resume(running, this.heardAt(recordedAt));
       }
     } else if (isRecord(assertionEvents, body, 'QuietRequested')) {

@@ -55,9 +55,13 @@ export class ScriptRunner extends Conversation {
     this.suspect = { host, container: plan.container };
   }
 
-  /** A strike that counted file calls has come. */
-  struck(): void {
-    this.hasStruck = true;
+  /** The strike of a rule that counted file calls has come. The scenario may have such rules too. */
+  struck(rule: string): void {
+    if (rule === this.lastRule) this.hasStruck = true;
+  }
+
+  private get lastRule(): string {
+    return `crash-${this.strikes}`;
   }
 
   protected *converse(): Talk<CommandResult> {
@@ -225,8 +229,9 @@ export class ScriptRunner extends Conversation {
     const atOnce =
       strike.kind === 'kill' ? ({ kind: 'container', container, action: 'kill', everyNs: 0 } as const) : strike;
     const effect = calls === undefined ? atOnce : ({ kind: 'after-file-calls', container, calls, strike } as const);
+    this.strikes++;
     const rule: FaultRule = {
-      id: `crash-${++this.strikes}`,
+      id: this.lastRule,
       from: [host],
       to: [],
       traffic: {},
@@ -240,7 +245,7 @@ export class ScriptRunner extends Conversation {
   }
 
   private lift(): void {
-    this.port.orderEverybody({ ...HEAD, kind: 'lift', ids: [`crash-${this.strikes}`] }, this.now);
+    this.port.orderEverybody({ ...HEAD, kind: 'lift', ids: [this.lastRule] }, this.now);
   }
 
   private reseed(): void {
