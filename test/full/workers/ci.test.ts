@@ -1,4 +1,4 @@
-// Types the commands of docs/drills/ci.md, including those in its workflow.
+// Types the commands of docs/drills/ci.md, including those in its pipelines.
 
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,6 +13,7 @@ const PAGE = 'docs/drills/ci.md';
 const { folder, type } = warmTerminal();
 const [batch, examine] = blocksOf(PAGE, 'sh');
 const [github] = blocksOf(PAGE, 'yaml .github/workflows/netreel.yml');
+const [gitlab] = blocksOf(PAGE, 'yaml .gitlab-ci.yml');
 const commandsOf = (pipeline: string): string => pipeline.match(/netreel (run|explore) .*/g)!.join('\n');
 
 beforeAll(() => {
@@ -23,7 +24,8 @@ beforeAll(() => {
   );
 });
 
-it('the workflow leaves artifacts that another machine opens', async () => {
+it('the pipelines leave artifacts that another machine opens', async () => {
+  expect(commandsOf(gitlab!).replace('CI_PIPELINE_IID', 'GITHUB_RUN_NUMBER')).toBe(commandsOf(github!));
   await type(`GITHUB_RUN_NUMBER=7\n${commandsOf(github!)}`, { '--runs 100000': '--runs 1 --parallel 0' });
   expect(readdirSync(join(folder, 'reports'))).toEqual([expect.stringMatching(/^web-.*html$/)]);
   expect(readFileSync(join(folder, 'search.html'), 'utf8')).toMatch(/^<!doctype html>/i);
