@@ -24,3 +24,13 @@ it('a run has caveats for settings that PostgreSQL ignores, and for a wait that 
     'a statement of postgres waited for the transaction of another connection, because PGlite has one session',
   ]);
 });
+
+it.each([
+  ['', 'on'],
+  ['-c fsync=off', 'off'],
+])('a server with the options %j reports fsync as %s, by which init decides what it may lose', (options, shown) => {
+  const lab = new TestLab(labOf(1));
+  lab.command('host1', `docker run -d --name db -e POSTGRES_PASSWORD=secret postgres:16 ${options}`, 60 * SECOND);
+  lab.wait(2 * SECOND);
+  expect(lab.command('host1', 'docker exec db psql -U postgres -tAc "show fsync"')?.stdout).toBe(`${shown}\n`);
+});

@@ -1,7 +1,7 @@
 // Settings as PGlite takes them: it has one session and little memory, and knows neither networks nor files of its own.
 
 /** As in the official image, unless something else is asked for. */
-const DEFAULTS: Readonly<Record<string, string>> = { timezone: 'Etc/UTC' };
+const DEFAULTS: Readonly<Record<string, string>> = { timezone: 'Etc/UTC', fsync: 'on' };
 /** What an engine has whatever is asked for. */
 const FIXED: Readonly<Record<string, string>> = {
   shared_buffers: '1MB',
@@ -33,7 +33,6 @@ const OTHERS = new RegExp(
     'huge_pages',
     'archive_.*',
     'io_.*',
-    'fsync',
   ].join('|')})$`,
 );
 /** More would cost each engine memory that nobody uses. */
