@@ -17,16 +17,14 @@ export function intervalText(interval: Interval | undefined, value: number, unit
   return low === high ? undefined : `${low!} to ${high!}`;
 }
 
-type Failures = Pick<Measurement, 'leftOut' | 'outOf'>;
+type Failures = Pick<Measurement, 'leftOut' | 'outOf' | 'samples'>;
 
-/** Such as `20 of 100`: the failed requests that a latency leaves out in one run, or their range over several runs. */
+/** Such as `20 of 100`: the failed requests that a latency leaves out. Like its samples, they add up over runs. */
 export function failedCount(runs: readonly Failures[]): string | undefined {
-  const counts = runs.flatMap(({ leftOut }) => leftOut ?? []).sort((a, b) => a - b);
-  const totals = runs.flatMap(({ outOf }) => outOf ?? []).sort((a, b) => a - b);
-  if (!counts.at(-1)) return undefined;
-  const range = counts[0] === counts.at(-1) ? `${counts[0]!}` : `${counts[0]!} to ${counts.at(-1)!}`;
-  if (totals.length === 0) return range;
-  return totals[0] === totals.at(-1) ? `${range} of ${totals[0]!}` : `${range} of up to ${totals.at(-1)!}`;
+  const failed = runs.reduce((sum, { leftOut = 0 }) => sum + leftOut, 0);
+  if (failed === 0) return undefined;
+  const totals = runs.flatMap(({ leftOut, outOf, samples }) => (leftOut ? outOf : samples) ?? []);
+  return totals.length < runs.length ? `${failed}` : `${failed} of ${totals.reduce((sum, total) => sum + total)}`;
 }
 
 export function leftOutRemark(...runs: readonly Failures[]): string | undefined {

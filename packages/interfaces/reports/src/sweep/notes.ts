@@ -97,7 +97,7 @@ function notesOf(own: Runs, measure: string): Note[] {
   });
   const leftOut: Note = [
     'left out',
-    (rows) => `${leftOutRemark(...measurements(rows))!}${runCount(rows) > 1 ? ' in a run' : ''}`,
+    (rows) => `${leftOutRemark(...measurements(rows))!}${runCount(rows) > 1 ? ` in ${runCount(rows)} runs` : ''}`,
   ];
   // A copy has only the caveats of its own measure already.
   const narrowed = own.map((row) => (row.copyOf ? row : { ...row, caveats: caveatsOfMeasure(row.caveats, measure) }));

@@ -85,7 +85,7 @@ const withRows = (old: SweepPoint, change: (row: SweepRow) => Partial<SweepRow>)
   rows: old.rows.map((row) => ({ ...row, ...change(row) })),
 });
 
-it('marks the point that has a caveat, and counts the failed requests of one run', () => {
+it('marks the point that has a caveat, and counts the failed requests of all its runs', () => {
   const results = sweep([
     withRows(point({ cc: 'cubic' }, 1, 2), ({ seed }) => ({
       measures: [{ name: 'put', unit: 's', value: seed, leftOut: 19 + seed, outOf: 100 }],
@@ -95,11 +95,11 @@ it('marks the point that has a caveat, and counts the failed requests of one run
   const { notes, lines } = sweepPlots(results).plots[0]!;
   expect(lines[0]!.marks!.map(([[x], letters]) => `${x} ${letters}`)).toEqual(['0 a', '1 b']);
   expect(notes).toEqual([
-    '[a] without the 20 to 21 of 100 requests that failed in a run',
+    '[a] without the 41 of 200 requests that failed in 2 runs',
     '[b] CUBIC ran (host1)',
     'All points: redis is an imitation (host1)',
   ]);
-  expect(sweepLines(results).join('\n')).toMatch(/, 20 to 21 of 100 failed\).*! At cc=vegas, [^\n]*\n +CUBIC ran/s);
+  expect(sweepLines(results).join('\n')).toMatch(/, 41 of 200 failed\).*! At cc=vegas, [^\n]*\n +CUBIC ran/s);
 });
 
 it('counts samples, draws an open end, and leaves out that another measure has too few samples', () => {

@@ -44,7 +44,7 @@ export function sweepLines({ variables, measures, points, unfinished }: SweepRes
     table,
     ...legendLines(points, hasSeeds),
     ...sameSeedLines(points),
-    ...(hasFailures ? ['A latency leaves out the failed requests, which are counted for one run.'] : []),
+    ...(hasFailures ? ['A latency leaves out the failed requests. Both counts cover all seeds.'] : []),
     ...(series.length > 0 ? [`--html plots the series ${series.join(', ')}, and --series-csv saves them.`] : []),
     ...noteLines(points.flatMap(({ rows }) => rows)),
     ...(unfinished > 0 ? [`! interrupted; ${unfinished} of the runs did not finish`] : []),
