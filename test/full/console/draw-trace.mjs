@@ -1,4 +1,4 @@
-// Redraws docs/diagnose/trace.png, the picture of README.md, in the console:
+// Redraws docs/diagnose/trace.png in the console:
 //
 //   node test/full/console/draw-trace.mjs "$(command -v chromium)"
 

@@ -52,7 +52,7 @@ const VARIATION_TEXTS: Record<VariationName | 'aimed-crashes', [effect: string, 
     ['subscribe'],
   ],
   'shapes': [
-    `A checked workload has [other weights, keys, sizes of values, pauses or trims](${WORKLOADS})`,
+    `A checked workload has [other weights, keys, sizes of values, pauses or trims](workloads.md#faults-that-change-a-workload)`,
     ['reshape'],
   ],
   'aimed-crashes': ['The strategies `crash-points` and `unsynced` aim crashes', ['power-loss', 'kill']],

@@ -150,7 +150,7 @@ export interface Fault {
    * lists.
    */
   readonly keys?: number;
-  /** With subscribe: the habits of added readers (default: resume, if no rate is given). */
+  /** With subscribe: how the added readers behave (default: resume, if no rate is given). */
   readonly readers?:
     | readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[]
     | 'stay'

@@ -236,7 +236,7 @@ export interface SubscriptionOptions {
    * past.
    */
   readonly cursor?: 'reader' | 'server' | 'none';
-  /** The readers' habits (default: all that the cursor allows; ahead only for etcd). */
+  /** How the readers behave (default: all that the cursor allows; ahead only for etcd). */
   readonly readers?:
     | readonly ('stay' | 'resume' | 'oldest' | 'slow' | 'ahead')[]
     | 'stay'

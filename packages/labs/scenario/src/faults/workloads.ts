@@ -48,7 +48,7 @@ export const WORKLOAD_FAULTS = {
     example: 'feed',
     ownParameters: {
       'readers': habitsShape.describe(
-        'With subscribe: the habits of added readers (default: resume, if no rate is given)',
+        'With subscribe: how the added readers behave (default: resume, if no rate is given)',
       ),
       'deletes': share.describe('With subscribe: the share of the changes that are deletes'),
       'trim-every': trimEveryShape.describe('With subscribe: the mean time between two trims, or never'),

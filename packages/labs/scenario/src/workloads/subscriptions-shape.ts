@@ -79,7 +79,7 @@ export const subscriptionsShape = z.strictObject({
     ),
   'readers': habitsShape
     .optional()
-    .describe("The readers' habits (default: all that the cursor allows; ahead only for etcd)"),
+    .describe('How the readers behave (default: all that the cursor allows; ahead only for etcd)'),
   'deletes': share.optional().describe('The share of the changes that are deletes (default: 30%)'),
   'trim-every': trimEveryShape.optional().describe('The mean time between two trims, or never (default: 1s)'),
   'size': paddingShape.optional().describe('With client: the bytes of padding in each event (default: 256)'),
