@@ -72,7 +72,8 @@ async function inspect(port: number, transcript: string): Promise<void> {
   let output = '';
   for (const pipe of [client.stdout, client.stderr])
     pipe.on('data', (bytes: Buffer) => {
-      output += String(bytes);
+      // Node.js 20 calls every pause a break.
+      output = `${output}${String(bytes)}`.replace('step in ', 'break in ');
     });
   try {
     for (const line of transcript.trimEnd().split('\n').slice(1)) {
