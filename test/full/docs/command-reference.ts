@@ -39,7 +39,7 @@ const optionsOf = (command: Command): Row[] =>
 
 /** The meanings of the shared options, by their flags. Of several meanings the most frequent is the shared one. */
 function sharedOptions(commands: readonly Command[]): Map<string, string> {
-  const all = commands.flatMap(optionsOf).toSorted(([one], [other]) => one.localeCompare(other, 'en'));
+  const all = commands.flatMap(optionsOf).sort(([one], [other]) => one.localeCompare(other, 'en'));
   const uses = ([flags, meaning]: Row): number => all.filter((row) => row[0] === flags && row[1] === meaning).length;
   const isCommonest = (row: Row): boolean => all.every((other) => other[0] !== row[0] || uses(other) <= uses(row));
   return new Map(all.filter((row) => uses(row) >= SHARING_COMMANDS_MIN && isCommonest(row)));

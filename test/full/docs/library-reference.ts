@@ -59,7 +59,7 @@ export function libraryReference(): string {
         return `## ${name}\n\n\`\`\`ts\n${texts.join('\n')}\n\`\`\``;
       });
     });
-  return [...sections.toSorted((a, b) => a.localeCompare(b, 'en')), '## Keys that are no options', lackingKeys()].join(
+  return [...sections.sort((a, b) => a.localeCompare(b, 'en')), '## Keys that are no options', lackingKeys()].join(
     '\n\n',
   );
 }

@@ -12,6 +12,7 @@ import {
 import type { VariationName } from '../../../packages/cluster/schedules/src/step.js';
 import { code, table } from '../../support/markdown.js';
 
+const RESHAPING = 'workloads.md#faults-that-change-a-workload';
 const WORKLOADS = '../chaos/checked-workloads.md#maintenance-and-surges';
 
 const STRATEGY_TEXTS: Record<StrategyName, string> = {
@@ -52,7 +53,7 @@ const VARIATION_TEXTS: Record<VariationName | 'aimed-crashes', [effect: string, 
     ['subscribe'],
   ],
   'shapes': [
-    `A checked workload has [other weights, keys, sizes of values, pauses or trims](workloads.md#faults-that-change-a-workload)`,
+    `A checked workload has [other weights, keys, sizes of values, pauses or trims](${RESHAPING})`,
     ['reshape'],
   ],
   'aimed-crashes': ['The strategies `crash-points` and `unsynced` aim crashes', ['power-loss', 'kill']],

@@ -32,5 +32,5 @@ it.each([
   const lab = new TestLab(labOf(1));
   lab.command('host1', `docker run -d --name db -e POSTGRES_PASSWORD=secret postgres:16 ${options}`, 60 * SECOND);
   lab.wait(2 * SECOND);
-  expect(lab.command('host1', 'docker exec db psql -U postgres -tAc "show fsync"')?.stdout).toBe(`${shown}\n`);
+  expect(lab.command('host1', 'docker exec db psql -U postgres -tAc "show fsync"', SECOND)?.stdout).toBe(`${shown}\n`);
 });
