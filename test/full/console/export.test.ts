@@ -29,7 +29,8 @@ it('an exported session does the same again', async () => {
     d kill missing || true
     d node update --label-add zone=b host2
     d service create -d --name api --network front nginx
-    d service scale -d api=0`);
+    d service scale -d api=0
+    until d service ls | grep 'api .* 0/0' >/dev/null; do sleep 0.2; done`);
   await type(session, { 'run session.yaml': 'run session.yaml --seed 7' });
   const text = readFileSync(join(folder, 'session.yaml'), 'utf8');
   expect(text).toContain('host1: docker service update -d --replicas 0 api');
