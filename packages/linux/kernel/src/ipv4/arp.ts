@@ -39,15 +39,16 @@ export class Arp {
       return this.core.drop(placeOf(device.row), 'bad-arp', frame);
     }
     this.core.pool.release(frame);
-    if (operation === ARP_OPERATION.request && this.routes.isLocal(target)) {
+    // An announcement names one address twice. Linux does not answer it even if that address is its own.
+    const isAnnouncement = sender === target;
+    if (operation === ARP_OPERATION.request && !isAnnouncement && this.routes.isLocal(target)) {
       // RFC 5227 section 2.1.1: a probe from 0.0.0.0 is answered, and nothing is learnt from it.
       if (sender !== 0) this.neighbours!.learn(device.row, device, sender, senderMac, false, true, true);
       return this.reply(device, senderMac, sender, target);
     }
     if (sender === 0) return;
-    // RFC 826: an entry that exists is updated by any packet. An announcement names one address twice.
+    // RFC 826: an entry that exists is updated by any packet.
     const asked = operation === ARP_OPERATION.reply && toUs;
-    const isAnnouncement = sender === target;
     if (isAnnouncement && this.core.keepsAnnouncements === true) this.neighbours!.keep(device.row, sender, senderMac);
     else this.neighbours!.learn(device.row, device, sender, senderMac, asked, false, isAnnouncement);
   }

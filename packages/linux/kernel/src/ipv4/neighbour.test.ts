@@ -136,6 +136,14 @@ describe('ARP', () => {
     expect(lines).toEqual(['1.000000s b/eth0 ARP Request who-has 10.0.0.3 tell 10.0.0.3, length 28']);
   });
 
+  it('neither answers nor learns from an announcement of its own address', () => {
+    const lines = sentFrames(host);
+    inject(host, 'b', 'eth0', arp(BROADCAST_MAC, { operation: 'request', senderMac: OTHER_MAC, senderIp: B,
+      targetMac: 0, targetIp: B }));
+    expect(lines).toEqual([]);
+    expect(linkOf(host.kernel, 'b', 'eth0').neighbours.size).toBe(0);
+  });
+
   it('RFC 5227 2.1.1: answers a probe from 0.0.0.0 and learns nothing from it', () => {
     const lines = sentFrames(host);
     inject(host, 'b', 'eth0', arp(BROADCAST_MAC, { operation: 'request', senderMac: OTHER_MAC, senderIp: 0,
