@@ -99,7 +99,8 @@ it(
         { host1: 'docker logs queue 2>&1 | grep "Server startup complete"', within: '60s' },
         { workload: workloadAs('ann:sesame', 'shop') },
         { wait: '4s' },
-        { host1: 'docker exec queue python3 /app/list.py', expect: { stdout: '[1, 2, 3, 4]' } },
+        // The first three values are the calibration's.
+        { host1: 'docker exec queue python3 /app/list.py', expect: { stdout: '[101, 102, 103, 104, 105, 106, 107]' } },
         historyOf(workloadAs('ann:wrong', 'shop'), 'ACCESS_REFUSED'),
         historyOf(workloadAs('ann:sesame', 'mall'), 'NOT_ALLOWED'),
       ],

@@ -68,6 +68,7 @@ const REFUSED = { ...SHORT, add: 'insert into nowhere values ($value); select 1'
 const onServer = (line: string) => ({ host1: `docker exec db ${line}`, within: '60s' });
 const loginOf = (client: string) => ({ ...SHORT, transactions: { client } });
 const verdictsOf = (checks: Outcome['checks']) => checks.map(({ held, detail }) => held || detail);
+const neverAdded = (reason: string) => expect.stringMatching(`no add succeeded within 1s; the last: .*${reason}`);
 
 it(
   'PostgreSQL takes each kind of password, and lines to psql',
@@ -99,7 +100,7 @@ it(
       true,
       expect.stringContaining('FATAL 28P01'),
       true,
-      expect.stringMatching(/^nothing succeeded.*"nowhere" does not exist/),
+      neverAdded('"nowhere" does not exist'),
     ]);
   },
   TIME_MS,
@@ -128,13 +129,13 @@ it(
         { host1: `docker exec -d box sh -c 'for i in $(seq 12); do sleep 0.4; "$@"; done' sh ${cancel}` },
       ],
       [
-        // A crash of the server would empty the unlogged table.
-        { ...hurried, add: `${SET.add}; select pg_sleep(9) where $value = 2` },
+        // A crash of the server would empty the unlogged table. The calibration takes the values up to 103.
+        { ...hurried, add: `${SET.add}; select pg_sleep(9) where $value = 105` },
         { ...waiting, session: psql },
         { ...waiting, session: 'postgres://db' },
       ],
     );
-    const unreplicated = expect.stringMatching(/^nothing succeeded.*wait for synchronous replication/);
+    const unreplicated = neverAdded('wait for synchronous replication');
     expect(verdictsOf(checks)).toEqual([true, unreplicated, unreplicated]);
   },
   TIME_MS,
@@ -164,7 +165,7 @@ it.each([
       true,
       expect.stringContaining('ERROR 1045 (28000)'),
       true,
-      expect.stringMatching(/^nothing succeeded.*ERROR 1146/),
+      neverAdded('ERROR 1146'),
     ]);
   },
   TIME_MS,
