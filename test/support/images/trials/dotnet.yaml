@@ -1,5 +1,6 @@
 # One ASP.NET service asks another across hosts, before, during and after a partition.
 hosts: 2
+swarm: true
 images: { test/dotnet: real }
 vars:
   get: docker run --rm --network net busybox wget -qO-

@@ -1,5 +1,6 @@
 # A member of etcd that is cut off gives stale reads, on a lossy overlay. Then another loses its power and rejoins.
 hosts: 3
+swarm: true
 images: real
 behaviour: fixed # Engine 29 loses the names of a host that was cut off.
 steps:

@@ -1,5 +1,6 @@
 # gunicorn serves a client on another host, replaces a worker that was killed, and stops cleanly.
 hosts: 2
+swarm: true
 images: real
 files:
   app/app.py: |

@@ -1,6 +1,7 @@
 # Four clients count up one row while a replica follows over a lossy overlay. Then the primary's host loses its power:
 # InnoDB and the binary log recover every answered commit.
 hosts: 3
+swarm: true
 images: real
 vars:
   sql: docker exec client mariadb -N

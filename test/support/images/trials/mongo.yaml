@@ -1,6 +1,7 @@
 # Four threads write to a MongoDB replica set with majority acknowledgement, over a lossy overlay. The primary is cut
 # off, the others elect a new one, and the old one catches up after a power loss.
 hosts: 3
+swarm: true
 images: real
 vars:
   client: docker exec client python /app/client.py

@@ -1,5 +1,6 @@
 # musl's resolver finds a server on another host by Docker's DNS, and busybox reads the interfaces and pings it.
 hosts: 2
+swarm: true
 images: real
 steps:
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/24 net

@@ -1,5 +1,6 @@
 # A client on another host inserts rows, and the server's host loses its power: InnoDB recovers the answered commit.
 hosts: 2
+swarm: true
 images: real
 vars:
   sql: docker exec client mysql --connect-timeout=2 -N -u root -h db -e

@@ -1,5 +1,6 @@
 # A stream of NATS JetStream with three replicas keeps its messages, and takes more, when one server is cut off.
 hosts: 3
+swarm: true
 images: { test/nats: real }
 files:
   # Sends one request to a server, and prints the reply.

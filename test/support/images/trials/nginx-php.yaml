@@ -1,5 +1,6 @@
 # nginx passes requests to php-fpm on another host, which it finds by Docker's DNS, and reloads between them.
 hosts: 3
+swarm: true
 images: real
 steps:
   - host1: docker network create -d overlay --attachable net

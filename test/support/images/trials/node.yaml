@@ -1,5 +1,6 @@
 # Real Node.js with a native addon, in a cluster of workers, answers a client on another host.
 hosts: 2
+swarm: true
 images: real
 files:
   app/server.js: |

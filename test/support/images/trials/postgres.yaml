@@ -1,6 +1,7 @@
 # Four clients move money while a replica streams over a lossy overlay. Then the primary's host loses its power:
 # every answered commit is there again, and a file that nobody synced is not.
 hosts: 3
+swarm: true
 images: real
 vars:
   sql: docker exec client psql -At

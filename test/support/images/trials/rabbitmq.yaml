@@ -1,6 +1,7 @@
 # A quorum queue on three RabbitMQ nodes takes confirmed messages over a lossy overlay. Its leader's host loses its
 # power, and the other two deliver every message and take more.
 hosts: 3
+swarm: true
 images: real
 vars:
   client: docker exec client python3 /app/client.py

@@ -1,5 +1,6 @@
 # A replica on another host follows its master over a lossy overlay.
 hosts: 2
+swarm: true
 images: real
 steps:
   - host1: docker network create -d overlay --attachable net

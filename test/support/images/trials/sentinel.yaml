@@ -1,5 +1,6 @@
 # Redis Sentinel's failover on a lossy overlay, without and with min-replicas-to-write.
 hosts: 3
+swarm: true
 images: real
 templates:
   partitioned:

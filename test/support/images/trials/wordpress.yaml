@@ -1,5 +1,6 @@
 # WordPress under Apache installs itself in MariaDB on another host. Its first post outlasts a power loss there.
 hosts: 2
+swarm: true
 images: real
 began: 2026-01-01
 vars:

@@ -1,6 +1,7 @@
 # A ZooKeeper ensemble takes writes over a lossy overlay. The leader is cut off, the others elect a new one, and the old
 # one catches up after a power loss.
 hosts: 3
+swarm: true
 images: { test/zookeeper: real }
 vars:
   servers: server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181 server.3=zoo3:2888:3888;2181
