@@ -39,8 +39,9 @@ export function makeImages({ address, docker }: TestEngine, folder: string, comp
 
 function copyPrograms(base: string): void {
   const copy = (from: string, to: string): void => cpSync(realpathSync(from), join(base, to), { recursive: true });
-  const tools = [process.execPath, ...PROGRAMS.map(pathOf)].map((file) => ({ file, environment: {} }));
-  for (const { file, environment } of [...tools, findServer('redis')!, findServer('nats')!]) {
+  // All share one folder of libraries. Node.js comes last, since its own may be newer than the system's.
+  const tools = [...PROGRAMS.map(pathOf), process.execPath].map((file) => ({ file, environment: {} }));
+  for (const { file, environment } of [findServer('redis')!, findServer('nats')!, ...tools]) {
     copy(file, `usr/bin/${basename(file)}`);
     // ldd fails for a static program.
     const needed = run(['sh', '-c', 'ldd "$0" 2>&1 || true', file], ROOT, { ...process.env, ...environment });
