@@ -98,3 +98,17 @@ it('brings back containers on an overlay after all managers have lost power, and
   lab.type('docker exec host1-box curl -sm 2 host3-box');
   expect(lab.type('docker ps -q -f name=web').split('\n')).toHaveLength(1);
 });
+
+it.each(['power-loss: host1', 'power-loss: hosts', 'kill-engine: host1', 'kill-engine: hosts'])(
+  'a restart policy waits for the leader of the swarm after %s',
+  (fault) => {
+    const lab = new FaultLab(3);
+    lab.formSwarm();
+    lab.type('docker network create -d overlay --attachable net');
+    const hosts = ['host1', 'host3'];
+    for (const host of hosts) lab.type(`docker run -d --name ${host}-box --restart always --network net nginx`, host);
+    lab.fault(`${fault}, for: 3s`);
+    lab.seconds(40);
+    expect(hosts.map((host) => lab.type('docker ps --format {{.Names}}', host))).toEqual(['host1-box', 'host3-box']);
+  },
+);

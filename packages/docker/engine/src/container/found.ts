@@ -2,9 +2,10 @@
 // when its machine was reset. As seen at an engine 20.10: they are shown as ended with 255, those to be removed go, and
 // restart policies have their say.
 
-import { startOperation, suspended, type Operation } from '@netreel/sim';
+import { MILLISECOND, SECOND, startOperation, suspended, type Operation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { renewDefaultBridge } from '../daemon/configure.js';
+import { SWARM_ID } from '../network/join.js';
 import { isRunning, type ContainerRow } from '../tables.js';
 import { mainProcessEnded } from './died.js';
 import { linksOf } from './link.js';
@@ -14,6 +15,9 @@ import { stopContainer } from './stop.js';
 
 /** Nobody saw how they ended. */
 const UNSEEN_EXIT = 255;
+/** dockerd's `swarmConnectTimeout`. */
+const SWARM_CONNECT_TIMEOUT_NS = 20 * SECOND;
+const SWARM_RETRY_NS = 250 * MILLISECOND;
 
 /** Puts the tables in order; the containers that are to run again. */
 export function findContainers(core: EngineCore): readonly ContainerRow[] {
@@ -87,8 +91,19 @@ function* concurrently(operations: readonly Operation<unknown>[]): Operation<voi
   });
 }
 
-/** dockerd knows nothing of Compose's `depends_on`. It waits only for links, and for the owner of a namespace. */
+/** dockerd starts a container on a swarm's network once the swarm has a leader, or the timeout has passed. */
+function* waitForSwarm(core: EngineCore, { attachments }: ContainerRow): Operation<void> {
+  const { port } = core;
+  const shared = [...attachments.values()].find(({ networkId }) => SWARM_ID.test(networkId));
+  const { cluster, locked } = port.swarm.membership();
+  if (shared === undefined || cluster === '' || locked) return;
+  const deadline = port.now() + SWARM_CONNECT_TIMEOUT_NS;
+  while (!(yield* port.store.networks(shared.networkId)).ok && port.now() < deadline) yield* core.sleep(SWARM_RETRY_NS);
+}
+
+/** dockerd knows nothing of Compose's `depends_on`. It waits for the swarm, for links and for a namespace's owner. */
 function* startInTurn(core: EngineCore, row: ContainerRow): Operation<unknown> {
+  yield* waitForSwarm(core, row);
   const delayNs = core.port.turnDelayNs?.(row.id) ?? 0;
   if (delayNs > 0) yield* core.sleep(delayNs);
   const needed = linksOf(core.tables, row).flatMap(({ container }) => container ?? []);

@@ -27,7 +27,7 @@ import { giveBack, joinBegins, joinEnds, prefixOf, rowOfOverlay, takeAddress, ta
 import { localRowOf } from './swarm-scope.js';
 
 /** Networks of a swarm have shorter ids than those of a host. */
-const SWARM_ID = /^[0-9a-z]{25}$/;
+export const SWARM_ID = /^[0-9a-z]{25}$/;
 const BRIDGE_PORTS_MOST = 1023;
 /** 169.254.0.0, RFC 3927. */
 const LINK_LOCAL = 0xa9fe_0000;
