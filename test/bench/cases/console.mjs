@@ -34,7 +34,7 @@ steps:
   - fault: { loss: 30%, from: host1 }
   - each: { host: hosts }
     do: [{ "\${host}": docker run -d --name box busybox ping 192.168.65.11, background: true }]
-  - wait: 2s
+  - wait: 2500ms # The page opens at the end, and lists the losses of the last half second.
 `;
 
 const swarmScenario = (seconds) => `name: hour

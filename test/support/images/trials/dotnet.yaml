@@ -2,6 +2,7 @@
 hosts: 2
 swarm: true
 images: { test/dotnet: real }
+behaviour: fixed # Engine 29 loses the names of a host that was cut off.
 vars:
   get: docker run --rm --network net busybox wget -qO-
 steps:
