@@ -65,6 +65,7 @@ export { upgradeOutcomeOf } from './judge/upgrade.js';
 export type { Verdicts } from './judge/verdicts.js';
 export { type Census, censusOf } from './observe/census.js';
 export { serviceOf } from './observe/containers.js';
+export { isAnnouncement } from './observe/announcements.js';
 export { type Flow, FlowTally } from './observe/flows.js';
 export type { Round } from './observe/growth.js';
 export { gravestLine, lastLinesOf, latestLinesOf, shapeOf, wholeLines } from './observe/logs.js';

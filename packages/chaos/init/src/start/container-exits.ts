@@ -49,14 +49,15 @@ export class ContainerExits {
 
   see({ records }: Commit, node: number, fold: LabFold): void {
     for (const { body, at } of records) {
-      if (!isRecord(engineEvents, body, 'ContainerDied') && !isRecord(engineEvents, body, 'ContainerStarted')) continue;
+      // The fold is at the end of the commit, where a short-lived container has lost its namespace again.
+      if (isRecord(engineEvents, body, 'SandboxCreated')) this.namespaces.set(body.container, `${node} ${body.netns}`);
+      if (!isRecord(engineEvents, body, 'ContainerDied')) continue;
       const rows = fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);
       const { id } = body;
       const row = rows.find((each) => each.id === id);
       const service = row && this.services.find(({ name }) => name === serviceOf(row));
       if (row === undefined || service === undefined) continue;
-      if (body.type === 'ContainerStarted') this.namespaces.set(id, `${node} ${row.netns}`);
-      else if (body.restarting || (!this.showsOnlyCrashes && (body.exitCode !== 0 || !service.isJob))) {
+      if (body.restarting || (!this.showsOnlyCrashes && (body.exitCode !== 0 || !service.isJob))) {
         this.exited(row, service, { at, exitCode: body.exitCode, restarting: body.restarting }, rows);
       }
     }

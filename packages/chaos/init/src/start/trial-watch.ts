@@ -1,7 +1,7 @@
 // Watches a trial while it runs: the traffic between services, the names that the lab lacks, and
 // its stand-ins.
 
-import { type Census, type Flow, FlowTally, ReachLog, censusOf, lookupsIn } from '@netreel/drill';
+import { type Census, type Flow, FlowTally, ReachLog, censusOf, isAnnouncement, lookupsIn } from '@netreel/drill';
 import { type PacketObserver, watchPackets } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import type { Commit } from '@netreel/sim';
@@ -35,7 +35,7 @@ export class TrialWatch {
   private isSetUp = false;
   private readonly stopPackets: () => void;
 
-  /** `sent` hears of each frame that a container sends. */
+  /** `sent` hears of each frame that a container's program causes. */
   constructor(
     private readonly trial: TrialRun,
     private readonly project: ProjectSummary,
@@ -49,7 +49,7 @@ export class TrialWatch {
     const observer: PacketObserver = {
       frame: (node, direction, { name, netns }, frame, { at }) => {
         if (netns === 'host') return;
-        if (direction === 'out') sent(node, netns);
+        if (direction === 'out' && !isAnnouncement(frame)) sent(node, netns);
         if (name !== 'lo') this.flows.see(node, netns, direction === 'out', frame, at);
         for (const lookup of lookupsIn(maker, node, netns, frame)) {
           const install = installOf(lookup);
