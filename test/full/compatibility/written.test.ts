@@ -15,6 +15,7 @@ const here = join(__dirname, '../../recordings');
 const context = { paths: pathsOf(here, { NETREEL_HOME: temporaryFolder() }), notice: () => undefined };
 const releases = readdirSync(here).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
 const pathOf = (release: string, name: string): string => join(here, release, 'written', name);
+const isSince = (release: string, first: string): boolean => release.localeCompare(first, 'en', { numeric: true }) >= 0;
 
 const prints = (host: string, command: string, stdout: string): string =>
   JSON.stringify({ [host]: command, expect: { stdout }, within: '20s' });
@@ -89,16 +90,14 @@ it('a recorder that ran on its own host tells a reboot, its own crash and a rese
 });
 
 describe.each(releases)('what %s wrote', (release) => {
-  const files = Object.entries(FILES).filter(
-    ([, [since]]) => release.localeCompare(since, 'en', { numeric: true }) >= 0,
-  );
+  const files = Object.entries(FILES).filter(([, [since]]) => isSince(release, since));
 
   it.each(files)('%s runs', (name, [, steps]) => {
     const file = pathOf(release, name);
     const { text } = readScenarioFile(file, undefined, undefined, { environment: {} });
     const scenario = readScenario(file, text, undefined, undefined, steps);
-    // Only init wrote a later engine than that of the lab.
-    expect(storedEngine(scenario.lab) === '20.10').toBe(!name.startsWith('init'));
+    // Before 0.11.0 the default engine was 20.10, and only init wrote a later one.
+    expect(storedEngine(scenario.lab) !== '20.10').toBe(name.startsWith('init') || isSince(release, '0.11.0'));
     expect(runTrial(scenario)).toMatchObject({ failures: [], missed: [] });
   });
 
