@@ -3,7 +3,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exportScenario } from '@netreel/console';
-import { createRun, pathsOf, runAndRecord, testBed, withRun } from '@netreel/lab';
+import { createRun, newManifest, pathsOf, runAndRecord, testBed, withRun } from '@netreel/lab';
 import { memoryJournal } from '@netreel/runtime';
 import { readScenario, readScenarioFile } from '@netreel/scenario';
 import { type LabSpec, NEVER } from '@netreel/sim';
@@ -75,14 +75,10 @@ const labOf = (text: string): LabSpec => readScenario('lab.yaml', text).lab;
 
 async function exported(lab: LabSpec, text = '') {
   const journal = memoryJournal();
-  const { run } = await createRun(
-    journal,
-    { name: lab.name, lab: { ...lab, isLive: true } },
-    text,
-    'embedded',
-    new Date(0),
-  );
-  return exportScenario(journal, run, NEVER);
+  // createRun would refuse the key `processor` on a machine without CPUID faulting.
+  const manifest = newManifest('lab', { name: lab.name, lab: { ...lab, isLive: true } }, text, 'embedded', new Date(0));
+  await journal.create(manifest);
+  return exportScenario(journal, manifest.run, NEVER);
 }
 
 it.each([
