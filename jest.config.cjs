@@ -14,12 +14,17 @@ delete process.env.NETREEL_IMAGE_STORE;
 const sharedModules = process.env.NETREEL_STOCK_JEST ? {}
   : { testEnvironment: '<rootDir>/test/support/jest/worker-context.cjs', runtime: '<rootDir>/test/support/jest/kept-modules.cjs' };
 
+// These have no CommonJS build, and jest loads ES modules only behind an experimental flag.
+const ES_LIBRARIES = ['@noble', 'commander', 'parse5', 'htmlparser2', 'dom(handler|utils|elementtype|-serializer)', 'entities',
+  '(https?-)?proxy-agent(-negotiate)?', 'agent-base'];
+
 const common = {
   // With one id the projects share jest's file map, which each would otherwise build for itself.
   id: 'netreel',
   modulePathIgnorePatterns: ['/dist/', '<rootDir>/.netreel/'],
-  transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' },
+  transform: { [`\\.ts$|/node_modules/(${ES_LIBRARIES.join('|')})/`]: ['@swc/jest', { jsc: { target: 'es2024', parser: { syntax: 'typescript' },
     transform: { useDefineForClassFields: false } }, module: { type: 'commonjs' } }] },
+  transformIgnorePatterns: [],
   resolver: '<rootDir>/test/support/jest/source-resolver.cjs',
   ...sharedModules,
 };

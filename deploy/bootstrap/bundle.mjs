@@ -49,7 +49,7 @@ const STARTED = {
 };
 const LIBRARY = 'packages/interfaces/library/src/index.ts';
 const CONFIRM_AGENT = 'packages/chaos/confirm/src/agent/main.ts';
-const TARGET = 'node20.19';
+const TARGET = 'node26';
 
 /** Sources instead of compiled files: only in modules of the standard kind can be seen what nothing uses. */
 const packageSources = {
@@ -156,7 +156,7 @@ const FROM_SOURCES = {
   target: TARGET,
   plugins: [sources],
   logLevel: 'error',
-  tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
+  tsconfigRaw: { compilerOptions: { target: 'es2025', useDefineForClassFields: false, esModuleInterop: true } },
 };
 
 /** esbuild's process would spend a third of its time on collecting garbage. It reads these settings at its start. */

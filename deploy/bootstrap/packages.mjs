@@ -8,13 +8,12 @@ import { run } from './command.mjs';
 import { step } from './progress.mjs';
 import { root, state, tools } from './places.mjs';
 
-const NODE_LEAST = [20, 19];
+const NODE_LEAST = 26;
 
 export function checkNode() {
   if (process.platform === 'win32') throw new Error('netreel runs on Linux and macOS; on Windows run it in WSL2');
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > NODE_LEAST[0] || (major === NODE_LEAST[0] && minor >= NODE_LEAST[1])) return;
-  throw new Error(`Node.js ${NODE_LEAST.join('.')} or newer is needed; this is ${process.versions.node}`);
+  if (Number.parseInt(process.versions.node) >= NODE_LEAST) return;
+  throw new Error(`Node.js ${NODE_LEAST} or newer is needed; this is ${process.versions.node}`);
 }
 
 /**
@@ -23,7 +22,7 @@ export function checkNode() {
  */
 export async function preparePackages({ compiles = false } = {}) {
   mkdirSync(state, { recursive: true });
-  const pnpm = join(tools, 'node_modules', 'pnpm', 'bin', 'pnpm.cjs');
+  const pnpm = join(tools, 'node_modules', 'pnpm', 'bin', 'pnpm.mjs');
   const wanted = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).packageManager;
   // No package is compiled here, so one installation serves every version of Node.js.
   const stamp = createHash('sha256').update(wanted).update(readFileSync(join(root, 'pnpm-lock.yaml')))

@@ -20,9 +20,9 @@ const OPTIONS = {
   external: ['@electric-sql/pglite'],
   minifySyntax: true,
   minifyWhitespace: true,
-  target: 'node20.19',
+  target: 'node26',
   logLevel: 'error',
-  tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } },
+  tsconfigRaw: { compilerOptions: { target: 'es2025', useDefineForClassFields: false } },
 };
 
 /** Returns the file of the data directory, which is made once for each version of its sources. */

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 const own = fileURLToPath(new URL('.', import.meta.url));
 const state = join(own, '../../../.netreel');
-const tool = join(state, 'tools', 'node_modules', 'pnpm', 'bin', 'pnpm.cjs');
+const tool = join(state, 'tools', 'node_modules', 'pnpm', 'bin', 'pnpm.mjs');
 
 /** The folder, which looks like a user's. `isAll`: those of the soak too. */
 export function installPackages(isAll) {

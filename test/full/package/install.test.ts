@@ -134,7 +134,7 @@ function expectAdded(name: string, command: string, args: readonly string[]): vo
 }
 
 itInRelease('is added by pnpm', () => {
-  expectAdded('pnpm', 'node', [join(ROOT, '.netreel/tools/node_modules/pnpm/bin/pnpm.cjs'), 'add', '--no-optional']);
+  expectAdded('pnpm', 'node', [join(ROOT, '.netreel/tools/node_modules/pnpm/bin/pnpm.mjs'), 'add', '--no-optional']);
 });
 
 (spawnSync('yarn', ['--version']).status === 0 ? itInRelease : it.skip)('is added by yarn', () => {

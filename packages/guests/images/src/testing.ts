@@ -7,13 +7,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { type Headers, pack } from 'tar-stream';
+import { type Header, pack } from 'tar-stream';
 import type { UserMachine } from './docker-config.js';
 import { loadArchive } from './source/archive.js';
 import { ImageStore, digestOf } from './store/store.js';
 
 /** A member of an archive; `text` is the content of a file. */
-export type TestMember = Headers & { readonly text?: string | Buffer };
+export type TestMember = Partial<Header> & { readonly name: string; readonly text?: string | Buffer };
 
 export function tarOf(members: readonly TestMember[]): Promise<Buffer> {
   const tar = pack();

@@ -22,7 +22,7 @@ const failure = z.strictObject({
     .describe('The way in which the system failed'),
   service: word.optional().describe('The service that is down or silent, or has lost a folder'),
   peer: word.optional().describe('The service to which it no longer talks'),
-  folder: z.string().startsWith('/').optional().describe('The folder that it has lost'),
+  folder: z.string().regex(/^\//, 'expected an absolute path').optional().describe('The folder that it has lost'),
 });
 
 export const cellShape = z.strictObject({

@@ -1,16 +1,18 @@
 // Writes tar archives.
 
-import { type Headers, type Pack, pack } from 'tar-stream';
+import { Readable } from 'node:stream';
+import { type Header, type Pack, pack } from 'tar-stream';
 
 /** Without a type, it is a file. */
-export interface Entry extends Pick<Headers, 'name' | 'type' | 'mode' | 'linkname' | 'uid' | 'gid'> {
+export interface Entry extends Partial<Pick<Header, 'type' | 'mode' | 'linkname' | 'uid' | 'gid'>> {
+  readonly name: string;
   readonly content?: Uint8Array;
 }
 
 export function archiveOf(entries: Iterable<Entry>): NodeJS.ReadableStream {
   const archive = pack();
   fill(archive, entries).catch((error: Error) => archive.destroy(error));
-  return archive;
+  return Readable.from(archive, { objectMode: false });
 }
 
 async function fill(archive: Pack, entries: Iterable<Entry>): Promise<void> {

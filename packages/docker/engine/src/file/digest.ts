@@ -1,8 +1,8 @@
 // SHA-256 as image and layer ids have it. The one door to the library.
 
-import { sha256 } from '@noble/hashes/sha256';
+import { sha256 } from '@noble/hashes/sha2.js';
 
-export { sha1 } from '@noble/hashes/legacy';
+export { sha1 } from '@noble/hashes/legacy.js';
 
 /** `sha256:` and 64 digits. */
 export function digestOf(bytes: Uint8Array): string {

@@ -1,17 +1,18 @@
 // The members of a tar stream, one after another.
 
 import { once } from 'node:events';
-import { type Headers, extract } from 'tar-stream';
+import { type Header, extract } from 'tar-stream';
 import type { Chunks } from './compression.js';
 import { LIMITS, invalidImage } from './limits.js';
 
 export interface Member {
-  readonly header: Headers & { readonly pax?: Readonly<Record<string, string>> | null };
+  readonly header: Header & { readonly pax?: Readonly<Record<string, string>> | null };
   readonly content: Chunks;
 }
 
 /** Calls `take` for each member. It need not read the content. */
 export async function readTar(chunks: Chunks, take: (member: Member) => Promise<void>): Promise<void> {
+  // @ts-expect-error The library's types lack this option, which its README describes.
   const tar = extract({ allowUnknownFormat: true });
   // The parser's errors have no code, so all others are noted where they arise.
   const foreign = new Set<unknown>();
@@ -23,7 +24,7 @@ export async function readTar(chunks: Chunks, take: (member: Member) => Promise<
   try {
     for await (const entry of tar) {
       if (++count > LIMITS.entries) throw new Error(`it has more than ${LIMITS.entries} members`);
-      await take({ header: entry.header, content: entry });
+      await take({ header: entry.header, content: entry } as Member);
       entry.resume();
     }
   } catch (error) {
@@ -43,7 +44,7 @@ async function feed(chunks: Chunks, tar: ReturnType<typeof extract>): Promise<vo
       await once(tar, 'drain', { signal: closed.signal }).catch(() => undefined);
     }
   }
-  tar.end();
+  tar.end(undefined);
 }
 
 /** The names of a member's path, without `.` and `..`. Refuses a path that leaves the archive. */

@@ -21,7 +21,7 @@ export class Cloner {
   clone(value: unknown, moved: readonly ArrayBuffer[] = []): unknown {
     const { from, to } = (this.ports ??= this.open());
     try {
-      from.postMessage(value, moved);
+      from.postMessage(value, [...moved]);
     } catch (error) {
       // C++ makes it in the simulator's realm.
       if (Object.prototype.toString.call(error) !== '[object DOMException]') throw error;

@@ -28,7 +28,7 @@ export class Mailbox {
   private receiver: Receiver | undefined;
 
   constructor(private readonly socket: Socket) {
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.reader.add(chunk);
       this.read();
     });

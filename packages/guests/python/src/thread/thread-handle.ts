@@ -75,7 +75,9 @@ export class ThreadHandle {
       trackUnmanagedFds: false,
       resourceLimits: { stackSizeMb: STACK_MB },
     });
-    this.worker.on('error', (error) => process.emitWarning(`a worker thread for Python failed: ${error.message}`));
+    this.worker.on('error', ({ message }: Error) =>
+      process.emitWarning(`a worker thread for Python failed: ${message}`),
+    );
     this.worker.unref();
     port1.unref();
   }

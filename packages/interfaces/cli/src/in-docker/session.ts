@@ -24,7 +24,7 @@ export class Session {
   serve(channel: Duplex): Promise<never> {
     return new Promise((_, reject) => {
       // A parcel, which may hold a large file, counts against this limit in megabytes.
-      const server = createServer({ maxSessionMemory: 8192 }).on('stream', (stream, headers) => {
+      const server = createServer({ maxSessionMemory: 8192 }).on('stream', (stream: ServerHttp2Stream, headers) => {
         stream.on('error', () => undefined);
         this.answer(stream, headers[':path']!).catch(reject);
       });

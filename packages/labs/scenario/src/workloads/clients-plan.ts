@@ -70,7 +70,7 @@ export const clientsKeys = {
     .describe('The targets are the members of one replicated server, between which clients fail over'),
   'leader': operation('With group: succeeds only if $target is the leader (default: the member that takes the writes)'),
   'operations': z
-    .record(z.string().regex(/^[a-z][\w-]*$/i, 'expected a name such as enqueue'), operationShape)
+    .record(z.string().regex(/^[a-zA-Z][\w-]*$/, 'expected a name such as enqueue'), operationShape)
     .optional()
     .describe('Further operations by name, for a model'),
   'model': word.optional().describe('FILE.js or FILE.ts#EXPORT beside the scenario, with initial and step'),

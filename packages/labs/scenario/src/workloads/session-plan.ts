@@ -52,7 +52,7 @@ export const visitKeys = {
     .describe('Requests that are sent once, after the first login, such as a write that cannot be repeated'),
   'id-format': z
     .string()
-    .regex(/^[a-z][a-z_-]*0{4,}$/i, 'expected letters and at least four zeros, such as note0000')
+    .regex(/^[a-zA-Z][a-zA-Z_-]*0{4,}$/, 'expected letters and at least four zeros, such as note0000')
     .optional()
     .describe("The form of $id, whose zeros become the visit's number (default: NAME-NUMBER)"),
 };

@@ -39,7 +39,7 @@ const TRANSACTIONS_RATE = '100/s';
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
 export const workloadShape = z.strictObject({
-  name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload name consists of letters, digits and dashes')
+  name: z.string().regex(/^[a-zA-Z][\w-]*$/, 'a workload name consists of letters, digits and dashes')
     .describe('Name that availability and results refer to'),
   from: word.describe('The container or host that sends the requests'),
   to: names.refine((all) => all.every((each) => !/[\s'"]/.test(each)), EXPECTED_TARGET).optional()

@@ -1,7 +1,6 @@
 // Traefik's configuration in the form of its labels: dotted keys, whatever they came from. Case does not count in keys.
 
 import { SECOND, parseDuration } from '@netreel/sim';
-// @ts-expect-error The library declares its types for ES modules only, though it has a CommonJS build.
 import { parse as parseToml } from 'smol-toml';
 import { parse as parseYaml } from 'yaml';
 

@@ -80,7 +80,7 @@ export async function consoleCommand(
     await stopped;
     await server.close();
     // Else the lab and its console would wait for each other.
-    if (handed !== undefined && process.connected) process.disconnect();
+    if (handed !== undefined && process.connected) process.disconnect?.();
     // The connection to NATS would keep this process alive.
     if (cluster !== undefined) process.exit();
   };

@@ -59,7 +59,7 @@ export async function forkStandby(
     await report({ greeting: await greeting(service.state) });
   } finally {
     clean();
-    if (process.connected) process.off('disconnect', leave).disconnect();
+    if (process.connected) process.off('disconnect', leave).disconnect?.();
   }
   await stayUp(context, service);
 }

@@ -9,6 +9,7 @@ export class Outside {
   private readonly session = connect(
     'http://outside',
     {
+      // @ts-expect-error Node.js documents a pair of its own streams, but its types know only web streams.
       createConnection: () => Duplex.from({ readable: process.stdin, writable: process.stdout }),
       settings: { initialWindowSize: WINDOW_BYTES },
     },

@@ -1,10 +1,10 @@
 // Hash functions for simulated programs and servers. This is the package's only importer of the library.
 
-import { hmac } from '@noble/hashes/hmac';
-import * as legacy from '@noble/hashes/legacy';
-import { pbkdf2 } from '@noble/hashes/pbkdf2';
-import * as sha2 from '@noble/hashes/sha2';
-import { bytesToHex } from '@noble/hashes/utils';
+import { hmac } from '@noble/hashes/hmac.js';
+import * as legacy from '@noble/hashes/legacy.js';
+import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
+import * as sha2 from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 
 /** Returns the digest in lower-case hexadecimal. */
 export type Hash = (bytes: Uint8Array) => string;

@@ -1,6 +1,6 @@
 // WireGuard's keys: 32 bytes in base64, with X25519 (RFC 7748) between a private and a public one.
 
-import { x25519 } from '@noble/curves/ed25519';
+import { x25519 } from '@noble/curves/ed25519.js';
 import type { Sys } from '@netreel/process';
 import { fromBase64, toBase64 } from '../bytes/base64.js';
 
