@@ -3,6 +3,6 @@
 import { readResults, totalsOf } from '../../test/support/jest/results.cjs';
 import { root } from './places.mjs';
 
-const results = readResults(root).filter(({ run }) => run?.startsWith(process.env.TEST_RUN));
+const results = readResults(root).filter(({ run }) => run === process.env.TEST_RUN);
 const { passed, failed } = totalsOf(results, Number(process.argv[2]));
 console.log(`${passed} passed, ${failed} failed`);

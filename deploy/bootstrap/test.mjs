@@ -15,7 +15,7 @@ import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.c
 import { QUICK_PROJECTS, projectOf } from '../../test/support/jest/projects.cjs';
 import { failedOrChanged, resultsOfRun, sumOf, totalsOf } from '../../test/support/jest/results.cjs';
 import { runOptions } from '../../test/support/jest/run-options.cjs';
-import { isRefused, skipLines } from '../../test/support/jest/skips.cjs';
+import { areSkipsRefused, skipLines } from '../../test/support/jest/skips.cjs';
 import { V8_FLAGS } from '../../test/support/jest/v8-flags.cjs';
 import { printReleaseStatus } from './release-status.mjs';
 import { prepareServers } from './servers.mjs';
@@ -55,10 +55,8 @@ function printCpuTimes(measurements, setUpSeconds) {
 
 function printSkipsAndFailures(results) {
   const skips = results.flatMap((result) => result.skips);
-  for (const line of skipLines(skips.filter((skip) => !isRefused(skip)))) console.log(line);
-  for (const { file, name } of skips.filter(isRefused)) {
-    console.log(`✗ skipped, which CI=true does not allow: ${file}: ${name}`);
-  }
+  const refusal = ({ file, name }) => `✗ skipped, which CI=true does not allow: ${file}: ${name}`;
+  for (const line of areSkipsRefused() ? skips.map(refusal) : skipLines(skips)) console.log(line);
   for (const { file, failed } of results) if (failed > 0) console.log(`✗ ${failed} failed in ${file}`);
   const leftOut = sumOf(results, 'releaseOnly');
   if (leftOut > 0) console.log(`${leftOut} further tests or groups of these files run only in npm run test:release`);

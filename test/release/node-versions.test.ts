@@ -1,4 +1,4 @@
-// Netreel on the other supported versions of Node.js, which `.ci/install-release` puts into `.netreel/nodes/VERSION`.
+// Netreel on other builds of Node.js, which `.ci/install-release` puts into `.netreel/nodes/VERSION`.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -9,10 +9,8 @@ import { JEST, ROOT, temporaryFolder } from '../support/command.js';
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
-const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter(
-  (version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`),
-);
-if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
+const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter((version) => existsSync(nodeOf(version)));
+if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other builds are skipped\n');
 
 const OF_BINDINGS = 'packages/guests/nodejs/src/bindings/table';
 /** What depends on the internals of Node.js. */
@@ -25,10 +23,8 @@ const OF_PROGRAMS = [
   'test/full/nodejs/isolation',
   'test/full/nodejs/uncaught',
   'test/full/guests/contract',
+  'packages/guests/nodejs/src/http2/flaws',
 ];
-/** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
-const OF_HTTP2 = ['packages/guests/nodejs/src/http2/flaws'];
-const JEST_RUNS = [OF_PROGRAMS, OF_HTTP2];
 const MODES = ['embedded', 'processes'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
@@ -42,7 +38,7 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
   return outcome.history;
 }
 
-(versions.length === 0 ? describe.skip : describe)('another version of Node.js', () => {
+(versions.length === 0 ? describe.skip : describe)('another build of Node.js', () => {
   const home = temporaryFolder();
   let expected: string;
   beforeAll(async () => {
@@ -57,9 +53,7 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
   );
 
   it.each(versions)("%s passes the tests of users' programs", async (version) => {
-    for (const files of JEST_RUNS) {
-      const { stderr } = await promisify(execFile)(nodeOf(version), [JEST, '--runInBand', ...files], { cwd: ROOT });
-      expect(stderr).toContain(`Test Suites: ${files.length} passed`);
-    }
+    const { stderr } = await promisify(execFile)(nodeOf(version), [JEST, '--runInBand', ...OF_PROGRAMS], { cwd: ROOT });
+    expect(stderr).toContain(`Test Suites: ${OF_PROGRAMS.length} passed`);
   });
 });

@@ -36,18 +36,11 @@ export interface CommandOptions {
   readonly isCold?: boolean;
 }
 
-const SIMULATING = ['run', 'verify', 'up', 'fork', 'explore', 'likely', 'clone', 'why-lost', 'export', 'at', 'map',
-  'reach', 'init'];
-
-/** Node 20 optimises early, on a core that the suite does not have to spare: a fifth of the time of a short run. */
-const flagsFor = ([command = '']: readonly string[]): readonly string[] =>
-  (process.versions.node.startsWith('20.') && SIMULATING.includes(command) ? ['--interrupt-budget=700000'] : []);
-
 /** As in the launcher. */
 const INIT_FLAGS = ['--max-semi-space-size=64', '--initial-old-space-size=64', '--single-threaded'];
 
 function invocation(words: readonly string[], options: CommandOptions) {
-  const { home, nodeFlags = flagsFor(words), environment, root = ROOT, cwd } = options;
+  const { home, nodeFlags = [], environment, root = ROOT, cwd } = options;
   const env = { ...process.env, ...environment, NETREEL_HOME: home };
   const ownFlags = words[0] === 'init' ? INIT_FLAGS : [];
   return { args: [...ownFlags, ...nodeFlags, '--', join(root, 'netreel'), ...words], cwd, env };

@@ -6,7 +6,7 @@ const { relative } = require('node:path');
 const { measurementOf } = require('./cpu-time.cjs');
 const { currentCommit, lastRelease, setPass } = require('./passes.cjs');
 const { appendResult } = require('./results.cjs');
-const { countReleaseOnly, isRefused, skipsOf } = require('./skips.cjs');
+const { areSkipsRefused, countReleaseOnly, skipsOf } = require('./skips.cjs');
 
 module.exports = class ResultsReporter {
   cpuLog = process.env.TEST_CPU_LOG;
@@ -27,10 +27,10 @@ module.exports = class ResultsReporter {
       run: process.env.TEST_RUN,
       endedMs: Date.now(),
       isExhaustive: this.isExhaustive,
-      isWhole: !this.hasNamePattern && skips.every(({ reason }) => reason !== undefined),
+      isWhole: !this.hasNamePattern && skips.length === 0,
       passed: numPassingTests,
       // An error outside the tests, as when the file cannot be loaded, counts as one failure.
-      failed: numFailingTests + (testExecError ? 1 : 0) + skips.filter(isRefused).length,
+      failed: numFailingTests + (testExecError ? 1 : 0) + (areSkipsRefused() ? skips.length : 0),
       skips,
       releaseOnly: countReleaseOnly(testResults),
       wallSeconds: perfStats.runtime / 1000,

@@ -5,6 +5,4 @@ exports.V8_FLAGS = [
   // As in the launcher: simulations allocate many short-lived objects.
   '--max-semi-space-size=64',
   '--single-threaded-gc',
-  // Node.js 20 optimises functions early, many of which never repay it.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
 ];

@@ -1,4 +1,4 @@
-// Input that breaks the rules. From Node 22 on the same goes to Node's own server, which must reject it too.
+// Input that breaks the rules. The same goes to Node's own server, which must reject it too.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -173,8 +173,7 @@ const SERVER = `
   server.listen(0, '127.0.0.1', () => process.send(server.address().port));
   process.on('disconnect', () => process.exit());`;
 
-const major = Number(process.versions.node.split('.')[0]);
-(major < 22 ? describe.skip : describe)("Node's own HTTP/2 server", () => {
+describe("Node's own HTTP/2 server", () => {
   let server: ChildProcess;
   let port: number;
   beforeAll(async () => {

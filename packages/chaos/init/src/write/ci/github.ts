@@ -61,7 +61,7 @@ function textOf(job: DrillJob): string {
   };
   const steps = [
     CHECKOUT,
-    { uses: 'actions/setup-node@v7', with: { 'node-version': 22, 'package-manager-cache': false } },
+    { uses: 'actions/setup-node@v7', with: { 'node-version': 26, 'package-manager-cache': false } },
     usesPackages ? PACKAGES_LOGIN : { id: 'images', uses: 'actions/cache/restore@v6', with: cache },
     LOGIN,
     ...(project === undefined ? [] : [...oldImagesSteps(project), ...imageLines(project).map(run)]),

@@ -92,7 +92,7 @@ function textOf({ project, installation, imageOptions }: DrillJob): string {
   const job = {
     stage: 'test',
     ...(!hasOnlyBranchPipelines() && { rules: [IN_MERGE_REQUEST, { when: 'on_success' }] }),
-    image: 'node:22-trixie',
+    image: 'node:26-trixie',
     timeout: '2h',
     // The pipeline's own scripts and services are meant for another image.
     inherit: { default: ['tags', 'interruptible'] },
