@@ -40,12 +40,9 @@ function systemStore({ environment, root }: UserMachine): string[] {
     ...(bundle ? [bundle] : SYSTEM_BUNDLES.map((file) => join(root, file))),
     ...(folders ? folders.split(delimiter) : SYSTEM_FOLDERS.map((folder) => join(root, folder))).flatMap(filesIn),
   ];
-  return [...files.flatMap(textOrNothing), ...(process.platform === 'linux' ? [] : keychain())];
+  // The store of macOS or Windows is no file.
+  return [...files.flatMap(textOrNothing), ...(process.platform === 'linux' ? [] : tls.getCACertificates('system'))];
 }
-
-/** The store of macOS or Windows is no file, and Node.js reads it since 22.15. */
-const keychain = (): string[] =>
-  (tls as { getCACertificates?(store: string): string[] }).getCACertificates?.('system') ?? [];
 
 /** The system's folders also hold other folders, dead links and private files. */
 function textOrNothing(file: string): string[] {
