@@ -29,6 +29,7 @@ describe('a program in a container', () => {
     'resolver.cjs',
     'http2-endings.cjs',
     'lifetime.cjs',
+    'additions.cjs',
   ];
   it.each(programs)('prints what real Node.js prints: %s', async (program) => {
     const [real, simulated] = await Promise.all([side.real(program), side.simulated(program)]);

@@ -34,6 +34,7 @@ export const asyncWrap: BindingMaker = (node) => {
     clearAsyncIdStack: () => {
       fields[STACK_LENGTH] = 0;
     },
+    lazyExecutionAsyncResource: nothing,
     executionAsyncResource: (index: number) => resources[index],
   };
 };

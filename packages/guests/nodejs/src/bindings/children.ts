@@ -6,7 +6,7 @@ import type { Handle } from '../process/loop.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { type ChannelEnd, channelOf, dropIncoming, openChannel } from './channel.js';
 import { type SpawnOptions, type Stdio, startChild } from './child-start.js';
-import type { BindingMaker } from './maker.js';
+import { type BindingMaker, nothing } from './maker.js';
 import { PipeStream } from './pipe.js';
 import { kill } from './process-methods.js';
 
@@ -113,6 +113,8 @@ class ChildProcess implements Handle {
 
 export const processWrap: BindingMaker = (node) => ({
   ...node.native('process_wrap'),
+  // C++ would list the simulator's variables. Without a list, the library reads the program's.
+  getEnvPairs: nothing,
   Process: class Process extends ChildProcess {
     constructor() {
       super(node);

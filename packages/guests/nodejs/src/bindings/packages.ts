@@ -16,6 +16,7 @@ interface PackageConfig {
   /** As JSON text, or a plain text. */
   readonly imports: string | undefined;
   readonly exports: string | undefined;
+  readonly isPrivate: boolean | undefined;
 }
 
 class Packages {
@@ -42,6 +43,14 @@ class Packages {
     return { found: undefined, last };
   }
 
+  /** The innermost package in `node_modules` that holds a file, if all packages around the file there are private. */
+  privateRoot(file: string): PackageConfig | undefined {
+    const enclosing = [...file.matchAll(/\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/g)].flatMap(
+      (match) => this.read(`${file.slice(0, match.index)}${match[0]}/${FILE}`) ?? [],
+    );
+    return enclosing.every(({ isPrivate }) => isPrivate) ? enclosing.at(-1) : undefined;
+  }
+
   private parsed(path: string): PackageConfig | undefined {
     const text = this.node.sys.files.read(path);
     if (text === undefined) return undefined;
@@ -64,6 +73,7 @@ class Packages {
       main: textOf(main),
       imports: written(imports),
       exports: written(exports),
+      isPrivate: typeof fields?.['private'] === 'boolean' ? fields['private'] : undefined,
       type: type === 'module' || type === 'commonjs' ? type : 'none',
     };
   }
@@ -74,12 +84,21 @@ export const modules: BindingMaker = (node) => {
   const row = (found: PackageConfig | undefined): Foreign | undefined =>
     found === undefined
       ? undefined
-      : node.realm.array([found.name, found.main, found.type, found.imports, found.exports, found.path]);
+      : node.realm.array([
+          found.name,
+          found.main,
+          found.type,
+          found.imports,
+          found.exports,
+          found.path,
+          found.isPrivate,
+        ]);
   const pathOf = (url: string): string => (url.startsWith('file:') ? fileURLToPath(url) : url);
   return {
     ...node.native('modules'),
     readPackageJSON: (path: string) => row(packages.read(path)),
     getNearestParentPackageJSON: (file: string) => row(packages.nearest(file).found),
+    getRootPackageJSON: (file: string) => row(packages.privateRoot(file)),
     getNearestParentPackageJSONType: (file: string) => packages.nearest(file).found?.type ?? 'none',
     getPackageScopeConfig: (url: string) => {
       const { found, last } = packages.nearest(pathOf(url));

@@ -116,6 +116,11 @@ export abstract class StreamHandle extends Handle {
     return 0;
   }
 
+  /** Whether data, the end of the stream or an error waits to be read. The HTTP agent reuses no such socket. */
+  hasPendingRead(): boolean {
+    return this.#stream()?.readable() === true;
+  }
+
   useUserBuffer(buffer: unknown): void {
     if (ArrayBuffer.isView(buffer) && buffer.byteLength > 0) this.#target = buffer as Uint8Array;
   }

@@ -50,10 +50,13 @@ export const performance: BindingMaker = (node) => {
     loopIdleTime: () => 0,
     uvMetricsInfo: () => node.realm.array([0, 0, 0]),
     uvMetricsBuffer: new Float64Array(3),
+    uvMetricsBigIntBuffer: new BigUint64Array(3),
     // The machine's own event loop is no concern of the program's, and this one is never late.
-    createELDHistogram: () => Object.assign(new Histogram(1, 3.6e12, 3), { start: nothing, stop: nothing }),
+    createELDHistogram: (_resolution: number, _perIteration: boolean, ...range: unknown[]) =>
+      Object.assign(new Histogram(...(range.length > 0 ? range : [1, 3.6e12, 3])), { start: nothing, stop: nothing }),
     installGarbageCollectionTracking: nothing,
     removeGarbageCollectionTracking: nothing,
+    updateGarbageCollectionTracking: nothing,
   };
 };
 

@@ -21,6 +21,9 @@ const HANDLE_TYPES: Readonly<Record<DescriptionKind, number>> = {
 };
 const UNKNOWN = 5;
 
+/** The module that exports all the properties, or for each property the module that is its value. */
+type LazySource = string | Readonly<Record<string, string>>;
+
 export const toolbox: BindingMaker = (node) => ({
   ...node.native('util'),
   previewEntries: (collection: object, ...rest: unknown[]) =>
@@ -33,8 +36,11 @@ export const toolbox: BindingMaker = (node) => ({
     // C++ leaves out the caller of its function, which here is not `util.getCallSites`.
     return node.realm.array(ownCallSites(all, node.machine.library.places).slice(1, count + 1));
   },
-  defineLazyProperties: (target: object, id: string, names: readonly string[], enumerable = true) => {
-    for (const name of names) defineLazily(node.realm, target, name, enumerable, () => node.realm.require(id)[name]);
+  defineLazyProperties: (target: object, source: LazySource, names: readonly string[], enumerable = true) => {
+    const { realm } = node;
+    const find = (name: string) =>
+      typeof source === 'string' ? realm.require(source)[name] : realm.require(source[name]!);
+    for (const name of names) defineLazily(realm, target, name, enumerable, () => find(name));
   },
   guessHandleType: (descriptor: number) => {
     const description = node.sys.descriptors.get(descriptor);

@@ -13,11 +13,11 @@ const STREAMS = ['Zlib', 'BrotliEncoder', 'BrotliDecoder', 'ZstdCompress', 'Zstd
 export const zlib: BindingMaker = (node) => {
   const native = node.native('zlib');
   const streams = STREAMS.filter((name) => native[name] !== undefined);
-  const { crc32 } = native;
+  const checksums = ['crc32', 'crc32c'].filter((name) => native[name] !== undefined);
   return {
     ...native,
     ...Object.fromEntries(streams.map((name) => [name, immediate(node, native, name)])),
-    ...(crc32 === undefined ? {} : { crc32: adoptingCall(node.realm, crc32 as never) }),
+    ...Object.fromEntries(checksums.map((name) => [name, adoptingCall(node.realm, native[name] as never)])),
   };
 };
 

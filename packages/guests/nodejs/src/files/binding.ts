@@ -2,7 +2,7 @@
 
 import { type FileTimes, OpenFile, fromTimespec } from '@netreel/process';
 import { MILLISECOND } from '@netreel/sim';
-import type { Binding } from '../internals/foreign.js';
+import { type Binding, foreign } from '../internals/foreign.js';
 import type { BindingMaker } from '../bindings/maker.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { checkedCalls } from './arguments.js';
@@ -44,7 +44,7 @@ export const fs: BindingMaker = (node) => {
   const handles = new FileHandles(node, files, requests);
   const prompt = requests.answering(
     {
-      ...openings(files, handles),
+      ...openings(node, files, handles),
       ...looks(places, files, folders),
       ...changes(places, files, folders),
       ...copies(copying),
@@ -56,6 +56,8 @@ export const fs: BindingMaker = (node) => {
     ...constantsOf(native),
     ...calls,
     ...checkedCalls(node, calls),
+    mkstemp: (prefix: unknown, encoding: unknown, request?: unknown) =>
+      foreign(prompt['mkstemp'])(prefix, encoding, request === native['kUsePromises'], request),
     internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
     internalModuleReadJSON: (path: unknown) => modules.readJson(path),
     getFormatOfExtensionlessFile: (path: unknown) => modules.formatOf(path),
@@ -110,12 +112,16 @@ function viewOf(buffer: ArrayBufferView, offset?: number | null, length?: number
   return new Uint8Array(buffer.buffer, buffer.byteOffset + (offset ?? 0), length ?? buffer.byteLength - (offset ?? 0));
 }
 
-function openings(files: FileCalls, handles: FileHandles): Calls {
+function openings(node: NodeProcess, files: FileCalls, handles: FileHandles): Calls {
   const sync = (syscall: string) => (number: number) =>
     files.callOnFile(syscall, number, (file) => file.sync(false, syscall === 'fdatasync'), 'EINVAL');
   return {
     open: (path: unknown, flags: number, mode: number) => files.open(path, flags, mode),
     openFileHandle: (path: unknown, flags: number, mode: number) => handles.open(path, flags, mode),
+    mkstemp: (prefix: unknown, encoding: unknown, asHandle: boolean) => {
+      const { name, number } = files.openTemporary(prefix);
+      return node.realm.array([nameAs(node, name, encoding), asHandle ? new handles.FileHandle(number) : number]);
+    },
     close: (number: number) => files.close(number),
     read: (number: number, buffer: Uint8Array, offset: number, length: number, position: Position) =>
       files.read(number, viewOf(buffer, offset, length), position),

@@ -1,7 +1,7 @@
 // Calls on descriptors: opening, reading, writing and closing.
 
 import { type Description, type Errno, OPEN, OpenFile, POLL } from '@netreel/process';
-import { typedPath } from './names.js';
+import { temporaryName, typedPath } from './names.js';
 import type { Places } from './places.js';
 
 /** Node.js has so many open itself. libuv opens everything with O_CLOEXEC. */
@@ -23,6 +23,16 @@ export class FileCalls {
       const description = system.open(path, flags, mode);
       return typeof description === 'string' ? description : descriptors.add(description, NUMBERING);
     });
+  }
+
+  /** `mkstemp`: the name of a new file, and its descriptor. */
+  openTemporary(given: unknown): { readonly name: string; readonly number: number } {
+    const { node, system, errors } = this.places;
+    const prefix = typedPath(given);
+    const name = temporaryName(node, prefix);
+    const opened = system.open(name, OPEN.RDWR | OPEN.CREAT | OPEN.EXCL, 0o600);
+    const number = typeof opened === 'string' ? opened : node.sys.descriptors.add(opened, NUMBERING);
+    return { name, number: errors.check(number, { syscall: 'mkstemp', path: `${prefix}XXXXXX` }) };
   }
 
   close(number: number): void {

@@ -2,13 +2,11 @@
 
 import { posix } from 'node:path';
 import type { Errno, FileKind } from '@netreel/process';
-import { nameAs, typedPath } from './names.js';
+import { nameAs, temporaryName, typedPath } from './names.js';
 import type { Places } from './places.js';
 
 /** UV_DIRENT_FILE and so on. */
 const ENTRY_KINDS: Readonly<Record<FileKind, number>> = { file: 1, folder: 2, link: 3, pipe: 4, socket: 5, device: 6 };
-const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
-const RANDOM_LETTERS = 6;
 
 export class FolderCalls {
   constructor(private readonly places: Places) {}
@@ -37,13 +35,11 @@ export class FolderCalls {
     return made[0] === undefined ? undefined : this.places.absolute(made[0]);
   }
 
-  /** `mkdtemp`: with six letters behind the name. */
+  /** `mkdtemp`. */
   makeTemporary(given: unknown, encoding: unknown): unknown {
     const { node, system, errors } = this.places;
     const prefix = typedPath(given);
-    const draws = new Uint8Array(RANDOM_LETTERS);
-    node.drawBytes(draws);
-    const name = prefix + [...draws].map((draw) => LETTERS[draw % LETTERS.length]).join('');
+    const name = temporaryName(node, prefix);
     errors.check(system.makeFolder(name, 0o700), { syscall: 'mkdtemp', path: `${prefix}XXXXXX` });
     return nameAs(node, name, encoding);
   }

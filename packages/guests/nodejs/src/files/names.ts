@@ -19,3 +19,13 @@ export function nameAs({ realm }: NodeProcess, name: string, encoding: unknown):
   const bytes = Buffer.from(bytesOf(name));
   return encoding === 'buffer' ? realm.buffer(bytes) : bytes.toString(encoding as BufferEncoding);
 }
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
+const RANDOM_LETTERS = 6;
+
+/** The prefix with six random letters behind it. */
+export function temporaryName(node: NodeProcess, prefix: string): string {
+  const draws = new Uint8Array(RANDOM_LETTERS);
+  node.drawBytes(draws);
+  return prefix + [...draws].map((draw) => LETTERS[draw % LETTERS.length]).join('');
+}

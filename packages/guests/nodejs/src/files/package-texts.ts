@@ -1,7 +1,7 @@
-// What loaders of modules want of a package.json: five fields of often a hundred lines. Found once for all programs
+// What loaders of modules want of a package.json: six fields of often a hundred lines. Found once for all programs
 // that have the same text; each parses what is left of it, as it needs objects of its own.
 
-const WANTED = ['name', 'main', 'type', 'exports', 'imports'] as const;
+const WANTED = ['name', 'main', 'type', 'exports', 'imports', 'private'] as const;
 /** Programs can write as many as they like. */
 const KNOWN_MOST = 20_000;
 

@@ -33,8 +33,9 @@ const OPTIONS: readonly (keyof Limits | undefined)[] = [
   'resetsASecond',
   'resets',
 ];
-/** The place of `paddingStrategy` among them. */
+/** The places of `paddingStrategy` and `connectionWindowSize` among them. */
 const PADDING = 4;
+const CONNECTION_WINDOW = 13;
 const MEGABYTE = 1_000_000;
 
 export class Fields {
@@ -84,18 +85,25 @@ export class Fields {
   }
 
   get wantsPadding(): boolean {
-    const { optionsBuffer } = this.buffers;
-    return (optionsBuffer[optionsBuffer.length - 1]! & (1 << PADDING)) !== 0 && optionsBuffer[PADDING] !== 0;
+    return (this.option(PADDING) ?? 0) !== 0;
+  }
+
+  get connectionWindowBytes(): number | undefined {
+    return this.option(CONNECTION_WINDOW);
   }
 
   readOptions(): Partial<Limits> {
-    const { optionsBuffer } = this.buffers;
-    const flags = optionsBuffer[optionsBuffer.length - 1]!;
     const limits: Partial<Limits> = {};
     OPTIONS.forEach((name, place) => {
-      if (name === undefined || place >= optionsBuffer.length - 1 || (flags & (1 << place)) === 0) return;
-      limits[name] = optionsBuffer[place]! * (name === 'waitingBytes' ? MEGABYTE : 1);
+      const value = this.option(place);
+      if (name !== undefined && value !== undefined) limits[name] = value * (name === 'waitingBytes' ? MEGABYTE : 1);
     });
     return limits;
+  }
+
+  private option(place: number): number | undefined {
+    const { optionsBuffer } = this.buffers;
+    const isSet = place < optionsBuffer.length - 1 && (optionsBuffer.at(-1)! & (1 << place)) !== 0;
+    return isSet ? optionsBuffer[place] : undefined;
   }
 }

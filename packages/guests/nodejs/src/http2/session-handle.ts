@@ -37,6 +37,8 @@ export class SessionHandle {
   private readonly asyncId: number;
   /** The part of {@link fields} into which the library writes `maxSessionInvalidFrames`. */
   private readonly invalidFramesMax: Uint32Array;
+  /** Announced after the first SETTINGS frame, with which a connection must begin. */
+  private firstWindowBytes: number | undefined;
   private below: StreamBase | undefined = undefined;
   private before: StreamBase['onread'] = undefined;
   private writes = 0;
@@ -62,6 +64,7 @@ export class SessionHandle {
       1,
     ).fill(this.connection.limits.invalidFrames);
     if (fields.wantsPadding) node.ignores('paddingStrategy of an HTTP/2 session');
+    this.firstWindowBytes = fields.connectionWindowBytes;
     this.others = new Map(fields.readOthers().map(([id]) => [id, 0]));
     this.asyncId = node.newAsyncId();
     this.context = node.contexts.capture('HTTP2SESSION');
@@ -173,6 +176,8 @@ export class SessionHandle {
     if (this.settingsSent.length >= this.connection.limits.waitingSettings) return refuse(callback);
     this.settingsSent.push(this.asked(callback, 'HTTP2SETTINGS'));
     this.connection.set(this.http2.fields.readSettings());
+    if (this.firstWindowBytes !== undefined) this.connection.resizeWindow(this.firstWindowBytes);
+    this.firstWindowBytes = undefined;
     this.schedule();
     return true;
   }

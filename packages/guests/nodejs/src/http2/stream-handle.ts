@@ -27,7 +27,7 @@ export class StreamHandle extends WriteCalls {
   readonly context: AsyncContext | undefined;
   private readonly asyncId: number;
   private isReading = false;
-  /** Read by the library while it did not want more. */
+  /** Given to the library, but not yet back to the peer's window. */
   private owedBytes = 0;
 
   constructor(
@@ -58,8 +58,7 @@ export class StreamHandle extends WriteCalls {
 
   readStart(): number {
     this.isReading = true;
-    if (this.owedBytes > 0) this.consumed(this.owedBytes);
-    this.owedBytes = 0;
+    this.consumeInbound(0);
     return 0;
   }
 
@@ -70,9 +69,17 @@ export class StreamHandle extends WriteCalls {
 
   receive(bytes: Uint8Array): void {
     if (this.isDestroyed) return;
+    this.owedBytes += bytes.length;
     this.tell(bytes.length, this.session.http2.node.realm.arrayBuffer(bytes));
-    if (this.isReading) this.consumed(bytes.length);
-    else this.owedBytes += bytes.length;
+    if (this.isReading) this.consumeInbound(0);
+  }
+
+  /** The program has read all but `queuedBytes`. */
+  consumeInbound(queuedBytes: number): void {
+    if (this.owedBytes <= queuedBytes) return;
+    this.session.connection.consumed(this.stream, this.owedBytes - queuedBytes);
+    this.owedBytes = queuedBytes;
+    this.session.schedule();
   }
 
   receiveEnd(): void {
@@ -85,11 +92,6 @@ export class StreamHandle extends WriteCalls {
       streams.read(sizeOrError);
       this.onread?.(buffer);
     }, this.context);
-  }
-
-  private consumed(sizeBytes: number): void {
-    this.session.connection.consumed(this.stream, sizeBytes);
-    this.session.schedule();
   }
 
   // --- writing ---

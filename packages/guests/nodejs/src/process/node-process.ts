@@ -86,7 +86,7 @@ export class NodeProcess implements LoopOwner {
   promiseHooks: readonly (Foreign | undefined)[] | undefined = undefined;
   readonly streams: StreamState;
   /** `async_hook_fields`: how many hooks of each kind there are. */
-  readonly hookFields = new Uint32Array(9);
+  readonly hookFields = new Uint32Array(10);
   readonly contexts: AsyncContexts;
   readonly evaluations: Evaluations;
   readonly vmContexts = new VmContexts(this);

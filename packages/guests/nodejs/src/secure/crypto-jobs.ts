@@ -7,6 +7,8 @@ import type { NodeProcess } from '../process/node-process.js';
 import type { Border } from './border.js';
 import { asSynchronous, promised } from './web-crypto.js';
 
+type Bytes = ArrayBuffer | ArrayBufferView;
+
 interface Job {
   run(): unknown;
   ondone?: (error: unknown, result: unknown) => void;
@@ -62,23 +64,27 @@ function answered(node: NodeProcess, job: Job, isSync: boolean, [error, result]:
   return undefined;
 }
 
+export function fillRandomly(node: NodeProcess, target: Bytes, offset: number, sizeBytes: number): void {
+  node.drawBytes(
+    ArrayBuffer.isView(target)
+      ? new Uint8Array(target.buffer, target.byteOffset + offset, sizeBytes)
+      : new Uint8Array(target, offset, sizeBytes),
+  );
+}
+
 export function randomBytesJob(node: NodeProcess, { kCryptoJobSync }: Binding): unknown {
   return class RandomBytesJob implements Job {
     ondone?: (error: unknown, result: unknown) => void;
 
     constructor(
       private readonly mode: number,
-      private readonly target: ArrayBuffer | ArrayBufferView,
+      private readonly target: Bytes,
       private readonly offset: number,
       private readonly sizeBytes: number,
     ) {}
 
     run(): unknown {
-      const { target, offset, sizeBytes } = this;
-      const bytes = ArrayBuffer.isView(target)
-        ? new Uint8Array(target.buffer, target.byteOffset + offset, sizeBytes)
-        : new Uint8Array(target, offset, sizeBytes);
-      node.drawBytes(bytes);
+      fillRandomly(node, this.target, this.offset, this.sizeBytes);
       return answered(node, this, this.mode === kCryptoJobSync, [undefined, undefined]);
     }
   };

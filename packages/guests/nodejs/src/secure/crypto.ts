@@ -8,7 +8,7 @@ import { type Binding, foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { adoptDeeply } from './answers.js';
 import { Border } from './border.js';
-import { DRAWS_MUCH, immediateJob, randomBytesJob } from './crypto-jobs.js';
+import { DRAWS_MUCH, fillRandomly, immediateJob, randomBytesJob } from './crypto-jobs.js';
 import { withoutOpenSsl } from './openssl.js';
 import { secureContext } from './secure-context.js';
 import { Trust } from './trust.js';
@@ -57,6 +57,8 @@ export const crypto: BindingMaker = (node) => {
     ...trust.binding(native),
     parseX509: (bytes: Uint8Array) =>
       node.realm.guarded(() => adoptDeeply(node.realm, foreign(native['parseX509'])(bytes))),
+    parseX509Snapshot: (parts: readonly Uint8Array[]) =>
+      node.realm.guarded(() => adoptDeeply(node.realm, foreign(native['parseX509Snapshot'])(parts))),
     secureBuffer: (sizeBytes: number) => new node.realm.global['Uint8Array']!(sizeBytes),
     secureHeapUsed: nothing,
     // These would change OpenSSL for the whole process.
@@ -67,6 +69,7 @@ export const crypto: BindingMaker = (node) => {
     setEngine: () => {
       throw refusal(node, 'OpenSSL engines');
     },
+    randomFillSync: fillRandomly.bind(undefined, node),
     RandomBytesJob: randomBytesJob(node, native),
   };
 };
