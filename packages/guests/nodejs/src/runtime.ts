@@ -159,14 +159,14 @@ function enter(machine: Machine, node: NodeProcess, action: () => void): void {
   const { asyncHooks, callbacks, evalCache, frames, promiseHooks } = machine;
   const outer = {
     callbacks: callbacks.current,
-    frame: frames?.get(),
+    frame: frames.get(),
     hooks: promiseHooks.get(),
     hookCounts: asyncHooks.suspend(),
   };
   callbacks.install();
   callbacks.current = node.callbacks;
   evalCache.beginStep();
-  frames?.set(undefined);
+  frames.set(undefined);
   if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(node.promiseHooks);
   let isDone: boolean;
   try {
@@ -179,7 +179,7 @@ function enter(machine: Machine, node: NodeProcess, action: () => void): void {
     // Also when a bug of the simulator ended the step: the process goes on, and V8's callbacks are its own again.
     callbacks.current = outer.callbacks;
     evalCache.endStep();
-    frames?.set(outer.frame);
+    frames.set(outer.frame);
     asyncHooks.resume(outer.hookCounts);
     if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(outer.hooks);
   }

@@ -14,7 +14,6 @@ interface Evaluation {
 }
 
 const WITNESS = "import 'module'; import { tell } from 'told'; tell();";
-const REQUESTS = ['module', 'told'];
 
 export class Evaluations {
   private running: Evaluation[] = [];
@@ -60,9 +59,7 @@ export class Evaluations {
       this['setExport']!('tell', tell);
     });
     const witness = new ModuleWrap('node:internal/witness', realm.context, WITNESS, 0, 0);
-    const modules = [module, told];
-    if (process.versions.node.startsWith('20.')) witness['link']!(REQUESTS, modules);
-    else witness['link']!(modules);
+    witness['link']!([module, told]);
     witness['instantiate']!();
     // A rejection has been told by `settle` already.
     witness['evaluate']!(-1, false)['then']!(undefined, () => undefined);

@@ -22,8 +22,8 @@ export interface Machine {
   readonly ledger: Ledger;
   readonly promiseHooks: PromiseHooks;
   readonly asyncHooks: AsyncHooks;
-  /** V8's frame for AsyncLocalStorage, as far as this Node.js uses it. */
-  readonly frames: Frames | undefined;
+  /** V8's frame for AsyncLocalStorage. */
+  readonly frames: Frames;
 }
 
 export interface Frames {
@@ -120,8 +120,7 @@ function prepare(): Machine | string {
   };
 }
 
-function framesOf({ binding }: NodeInternals): Frames | undefined {
-  if (process.versions.node.startsWith('20.')) return undefined;
+function framesOf({ binding }: NodeInternals): Frames {
   const { getContinuationPreservedEmbedderData: get, setContinuationPreservedEmbedderData: set } = binding(
     'async_context_frame',
   ) as Record<string, (frame?: unknown) => unknown>;

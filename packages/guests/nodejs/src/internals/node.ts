@@ -9,8 +9,8 @@ import { stackReader } from './stack-reader.js';
 import { STEP_FILE, StepEntry } from './step-entry.js';
 import { INTERRUPT_FILE, Watch } from './watch.js';
 
-/** Majors whose library has been tested; another one may have moved what is taken here. */
-const MAJORS: ReadonlySet<string> = new Set(['20', '22', '24', '26']);
+/** The major whose library has been tested; another one may have moved what is taken here. */
+const MAJOR = 26;
 
 export interface NodeInternals {
   binding(name: string): Binding;
@@ -46,8 +46,8 @@ const DEFERRALS_MAX = 20;
 /** A text says why there are none. */
 export function findInternals(): NodeInternals | string {
   const version = process.versions.node;
-  if (!MAJORS.has(version.split('.')[0]!)) {
-    return `programs of Node.js need a lab that runs on Node.js ${[...MAJORS].join(', ')}; this one is ${version}`;
+  if (Number.parseInt(version) !== MAJOR) {
+    return `programs of Node.js need a lab that runs on Node.js ${MAJOR}; this one is ${version}`;
   }
   try {
     return new Inspected();

@@ -1,5 +1,5 @@
-// What AsyncLocalStorage follows from a call to its callback. Node.js 24 keeps a frame for it, which V8 hands on;
-// earlier ones tell hooks of each resource, and which resource a callback belongs to.
+// What AsyncLocalStorage follows from a call to its callback: a frame, which V8 hands on. Without a frame, the hooks of
+// `createHook` or `--no-async-context-frame` are told of each resource, and which resource a callback belongs to.
 
 import type { Foreign } from '../internals/foreign.js';
 import type { Frames } from '../internals/machine.js';
@@ -12,7 +12,7 @@ export type AsyncContext = (action: () => void) => void;
 const INIT = 0;
 
 export class AsyncContexts {
-  private readonly frames: Frames | undefined;
+  private readonly frames: Frames;
   private hooks: Foreign | undefined = undefined;
 
   constructor(private readonly node: NodeProcess) {
@@ -23,15 +23,15 @@ export class AsyncContexts {
    * resource. */
   capture(type = 'CALL'): AsyncContext | undefined {
     const { frames } = this;
-    const frame = frames?.get();
+    const frame = frames.get();
     if (frame !== undefined)
       return (action) => {
-        const before = frames!.get();
-        frames!.set(frame);
+        const before = frames.get();
+        frames.set(frame);
         try {
           action();
         } finally {
-          frames!.set(before);
+          frames.set(before);
         }
       };
     return this.node.hookFields[INIT]! > 0 ? this.resource(type) : undefined;

@@ -7,7 +7,7 @@ import type { CommandLine } from './options.js';
 /** Answers what Node.js says of a file that is not there. */
 export function readEnvFiles(sys: Sys, { binding }: NodeInternals, { values }: CommandLine): string | undefined {
   const parse = binding('util')['parseEnv'] as (text: string) => Record<string, string>;
-  const files = (option: string): string[] => [values[option] ?? []].flat().filter((path) => path !== '') as string[];
+  const files = (option: string): string[] => (values[option] as string[]).filter((path) => path !== '');
   const optional = files('--env-file-if-exists');
   for (const path of [...files('--env-file'), ...optional]) {
     const text = sys.files.read(absolutePath(sys.cwd, path));

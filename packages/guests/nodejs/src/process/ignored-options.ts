@@ -10,7 +10,7 @@ const IMPLEMENTED = new RegExp(
 
 /** The library reads these, but their effect needs C++ that programs do not get. */
 const NEEDS_CPP = new RegExp(
-  '^--(inspect|debug|expose-internals|(experimental-)?permission|allow-|report-|trace-event'
+  '^--(inspect|debug|expose-internals|permission|allow-|report-|trace-event'
     + '|heapsnapshot-|abort-on-uncaught-exception|build-snapshot|snapshot-blob|(enable|force)-fips|cpu-prof|heap-prof)',
 );
 

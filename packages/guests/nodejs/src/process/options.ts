@@ -157,9 +157,6 @@ class OptionReader {
       if (value === undefined) this.flaw = `${name} requires an argument`;
       else this.set(known, info.type, value);
       if (known === '--eval') this.values['[has_eval_string]'] = true;
-    } else if (known in DEFAULTS) {
-      // Node.js 20 leaves `--stack-trace-limit` to V8, and knows no more of it than its name.
-      if (cut >= 0) this.set(known, info.type, word.slice(cut + 1));
     } else {
       this.values[known] = !isNegated;
       this.values[known.replace('--', '--no-')] = isNegated;

@@ -22,7 +22,7 @@ export class VmContexts {
   make(given: unknown[]): unknown {
     const { node } = this;
     given[HAS_OWN_QUEUE] = true;
-    const context = (foreign(node.native('contextify'))['makeContext']!(...given) ?? given[0]) as vm.Context;
+    const context = foreign(node.native('contextify'))['makeContext']!(...given) as vm.Context;
     // Node's library makes one for pristine regular expressions.
     if (given[NAME] === 'internal') return context;
     // The program's own globals would hide the context's.
