@@ -1,7 +1,7 @@
 // Which asynchronous operation the program is in: numbers that its library keeps in these fields.
 
 import type { Foreign } from '../internals/foreign.js';
-import { importMetaSymbols } from './import-meta.js';
+import { DEFAULT_LOADER } from './import-meta.js';
 import { type BindingMaker, nothing } from './maker.js';
 
 /** Places in `async_hook_fields`, `AsyncHooks::Fields`. */
@@ -42,7 +42,7 @@ export const asyncWrap: BindingMaker = (node) => {
 /** By these C++ would take the numbers of the program's operations for those of the simulator. */
 export const symbols: BindingMaker = (node) => ({
   ...node.native('symbols'),
-  ...importMetaSymbols(node),
+  source_text_module_default_hdo: DEFAULT_LOADER,
   async_id_symbol: Symbol('async_id_symbol'),
   trigger_async_id_symbol: Symbol('trigger_async_id_symbol'),
 });

@@ -1,19 +1,13 @@
-// `import.meta` in Node.js 26. Its C++ fills the object for modules of the default loader, with a `resolve` of the
-// simulator's own loader. Programs therefore mark their modules with another symbol, for which C++ calls back.
+// `import.meta`. C++ fills the object for modules of the default loader, with a `resolve` of the simulator's own
+// loader. Programs therefore mark their modules with another symbol, for which C++ calls back.
 
 import { dirname } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import type { Binding, Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 
-const DEFAULT_LOADER = Symbol('source_text_module_default_hdo');
-
-const isFilledNatively = (node: NodeProcess): boolean =>
-  'setImportMetaResolveInitializer' in node.native('module_wrap');
-
-/** For the binding `symbols`. */
-export const importMetaSymbols = (node: NodeProcess): Binding =>
-  isFilledNatively(node) ? { source_text_module_default_hdo: DEFAULT_LOADER } : {};
+/** Takes the place of the one in the binding `symbols`. */
+export const DEFAULT_LOADER = Symbol('source_text_module_default_hdo');
 
 /** For the binding `module_wrap`. */
 export function importMetaCalls({ callbacks }: NodeProcess): Binding {

@@ -64,7 +64,6 @@ export const messaging: BindingMaker = (node) => {
       }
     },
     broadcastChannel: (name: string) => ports.broadcast(String(name)),
-    checkMessagePort: (port: unknown) => port instanceof ports.MessagePort,
     stopMessagePort: (port: Port) => {
       port.started = false;
     },

@@ -135,7 +135,7 @@ export const moduleWrap: BindingMaker = (node) => {
     if (key === 'constructor') continue;
     const property = Object.getOwnPropertyDescriptor(Native.prototype, key)!;
     const method = property.value as Method;
-    if (key.startsWith('instantiate')) {
+    if (key === 'instantiate') {
       property.value = function (this: object): unknown {
         return evalCache.withErrorLines(() => method.call(this));
       };

@@ -197,7 +197,7 @@ for (const type of RECORD_TYPES) {
 /** `ChannelWrap` of one program. */
 export function resolverClass(node: NodeProcess): unknown {
   return class ChannelWrap extends Resolver {
-    constructor(timeoutMs: number, tries: number, longestTimeoutMs = 0) {
+    constructor(timeoutMs: number, tries: number, longestTimeoutMs: number) {
       super(node, timeoutMs, tries, longestTimeoutMs);
     }
   };

@@ -66,7 +66,6 @@ export const buffer: BindingMaker = (node) => {
     ...node.native('buffer'),
     ...heapSlices(node.native('buffer')),
     setBufferPrototype: nothing,
-    getZeroFillToggle: nothing,
     // The real offset depends on an address, and would show as `byteOffset`.
     arrayBufferAlignedOffset: () => 0,
     createUnsafeArrayBuffer: (sizeBytes: number) => new realm.global['ArrayBuffer']!(sizeBytes),

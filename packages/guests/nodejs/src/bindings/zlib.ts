@@ -12,11 +12,10 @@ const STREAMS = ['Zlib', 'BrotliEncoder', 'BrotliDecoder', 'ZstdCompress', 'Zstd
 
 export const zlib: BindingMaker = (node) => {
   const native = node.native('zlib');
-  const streams = STREAMS.filter((name) => native[name] !== undefined);
   const checksums = ['crc32', 'crc32c'].filter((name) => native[name] !== undefined);
   return {
     ...native,
-    ...Object.fromEntries(streams.map((name) => [name, immediate(node, native, name)])),
+    ...Object.fromEntries(STREAMS.map((name) => [name, immediate(node, native, name)])),
     ...Object.fromEntries(checksums.map((name) => [name, adoptingCall(node.realm, native[name] as never)])),
   };
 };

@@ -58,8 +58,7 @@ export const fs: BindingMaker = (node) => {
     ...checkedCalls(node, calls),
     mkstemp: (prefix: unknown, encoding: unknown, request?: unknown) =>
       foreign(prompt['mkstemp'])(prefix, encoding, request === native['kUsePromises'], request),
-    internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
-    internalModuleReadJSON: (path: unknown) => modules.readJson(path),
+    internalModuleStat: (path: unknown) => modules.kindOf(path),
     getFormatOfExtensionlessFile: (path: unknown) => modules.formatOf(path),
     legacyMainResolve: (at: string, main?: string, from?: string) => modules.legacyMain(at, main, from),
     FSReqCallback: requests.FSReqCallback,

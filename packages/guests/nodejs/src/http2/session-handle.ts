@@ -7,7 +7,7 @@ import type { Http2 } from './binding.js';
 import { Connection } from './connection.js';
 import { type HeaderList, readHeaders } from './header-list.js';
 import { newsOf } from './session-news.js';
-import { StreamHandle, USUAL_WEIGHT } from './stream-handle.js';
+import { StreamHandle } from './stream-handle.js';
 
 const SERVER = 0;
 const STREAM_ID_NOT_AVAILABLE = -509;
@@ -159,17 +159,13 @@ export class SessionHandle {
 
   // --- what the program asks for ---
 
-  request(list: HeaderList, options: number, parent = 0, weight = USUAL_WEIGHT): StreamHandle | number {
-    if (parent !== 0 || (weight !== USUAL_WEIGHT && weight !== 0)) this.ignorePriority();
+  request(list: HeaderList, options: number, parent = 0): StreamHandle | number {
+    // RFC 9113 deprecates priorities.
+    if (parent !== 0) this.http2.node.ignores('the priority of an HTTP/2 stream');
     const stream = this.connection.request(readHeaders(list), StreamHandle.endsAtOnce(options));
     if (stream === undefined) return STREAM_ID_NOT_AVAILABLE;
     this.schedule();
     return new StreamHandle(this, stream, options);
-  }
-
-  /** RFC 9113 has no priorities any more. */
-  ignorePriority(): void {
-    this.http2.node.ignores('the priority of an HTTP/2 stream');
   }
 
   settings(callback: Asked['callback']): boolean {

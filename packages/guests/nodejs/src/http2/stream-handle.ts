@@ -16,7 +16,7 @@ const OPEN = 2;
 const CLOSED = 7;
 
 /** RFC 7540, section 5.3.5. */
-export const USUAL_WEIGHT = 16;
+const USUAL_WEIGHT = 16;
 
 const PUSH_DISABLED = -528;
 
@@ -150,10 +150,6 @@ export class StreamHandle extends WriteCalls {
     if (StreamHandle.endsAtOnce(options)) stream.finished = true;
     this.session.schedule();
     return new StreamHandle(this.session, stream, options);
-  }
-
-  priority(): void {
-    this.session.ignorePriority();
   }
 
   // --- its end ---

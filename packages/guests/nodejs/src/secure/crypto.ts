@@ -54,7 +54,7 @@ export const crypto: BindingMaker = (node) => {
     ...(border === undefined
       ? { SecureContext: refusedClass(node, withoutOpenSsl()) }
       : { SecureContext: secureContext(node, border, native, trust) }),
-    ...trust.binding(native),
+    ...trust.binding(),
     parseX509: (bytes: Uint8Array) =>
       node.realm.guarded(() => adoptDeeply(node.realm, foreign(native['parseX509'])(bytes))),
     parseX509Snapshot: (parts: readonly Uint8Array[]) =>

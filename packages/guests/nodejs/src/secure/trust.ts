@@ -40,14 +40,13 @@ export class Trust {
     return text === undefined ? undefined : certificatesOf(text);
   }
 
-  /** What the binding says about them, under the names that each Node.js has for it. */
-  binding(native: Binding): Binding {
+  /** What the binding says about them. */
+  binding(): Binding {
     const { realm } = this.node;
-    const own: Binding = {
+    return {
       getSystemCACertificates: () => realm.array(this.system),
       getExtraCACertificates: () => realm.array(this.extra),
       getUserRootCertificates: () => realm.array(this.chosen ?? []),
-      isExtraRootCertsFileLoaded: () => this.extra.length > 0,
       resetRootCertStore: (chosen: readonly (string | Uint8Array)[]) => {
         this.chosen = chosen.flatMap((each) =>
           certificatesOf(typeof each === 'string' ? each : Buffer.from(each).toString('latin1')),
@@ -55,7 +54,6 @@ export class Trust {
       },
       startLoadingCertificatesOffThread: () => undefined,
     };
-    return Object.fromEntries(Object.entries(own).filter(([name]) => name in native));
   }
 }
 
