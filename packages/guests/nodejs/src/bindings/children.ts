@@ -29,7 +29,7 @@ class ChildProcess implements Handle {
     this.#context = node.contexts.capture('PROCESSWRAP');
   }
 
-  /** Node.js 24 gives the fields one by one. */
+  /** Early releases of Node.js 26 give one object, later ones its fields one by one. */
   spawn(
     given: SpawnOptions | string,
     args?: readonly string[],

@@ -1,5 +1,5 @@
-// Members of the `fs` binding that Node.js 26 added to save round trips to its thread pool. Each is a sequence of the
-// binding's older calls.
+// Members of the `fs` binding that save round trips to the thread pool. Each is a sequence of the binding's other
+// calls.
 
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
@@ -16,7 +16,7 @@ const LINK = 3;
 
 type Done = (error: unknown, ...results: unknown[]) => void;
 
-/** The same binding with those members, if this Node.js has them. */
+/** The same binding with those members, which early releases of Node.js 26 lack. */
 export const withFileJobs =
   (make: BindingMaker): BindingMaker =>
   (node) => {

@@ -1,5 +1,6 @@
-// Node.js 26 passes no request to a stream's write methods. A write that ends at once returns its status, and one that
-// ends later returns a request that the stream has made. The streams here take a request, as earlier versions pass one.
+// Node's library passes no request to a stream's write methods. A write that ends at once returns its status, and one
+// that ends later returns a request that the stream has made. The streams here take a request, as TLS, HTTP/2 and early
+// releases of Node.js 26 pass one.
 
 import type { Binding } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';

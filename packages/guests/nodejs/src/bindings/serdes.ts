@@ -36,7 +36,7 @@ export const serdes: BindingMaker = (node) => {
   };
 };
 
-/** Messages of `serialization: 'advanced'` in Node.js 26: a big-endian length, then what `v8.serialize` writes. */
+/** Messages of `serialization: 'advanced'`: a big-endian length, then what `v8.serialize` writes. */
 export const ipcSerdes: BindingMaker = ({ realm }) => ({
   serialize: (message: unknown) => {
     const body = realm.require('v8')['serialize']!(message) as unknown as Uint8Array;

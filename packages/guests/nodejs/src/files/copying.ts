@@ -1,5 +1,4 @@
-// Copies of files and folders, also the parts of `fs.cpSync` and `fs.rmSync` that newer versions of Node.js have below
-// their library.
+// Copies of files and folders, also the parts of `fs.cpSync` and `fs.rmSync` that Node.js has in C++.
 
 import { constants } from 'node:fs';
 import type { Errno } from '@netreel/process';

@@ -1,4 +1,4 @@
-// What ends a connection. The program hears of each flaw, as with nghttp2 from Node 22 on.
+// What ends a connection. The program hears of each flaw, as with nghttp2.
 
 import { ErrorCode } from './frames.js';
 

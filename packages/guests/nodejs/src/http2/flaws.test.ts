@@ -165,7 +165,7 @@ describe('an HTTP/2 server', () => {
   });
 });
 
-/** Node.js 24.16 can abort when it frees such a session, so the server has its own process, and keeps them all. */
+/** The server has its own process and keeps all sessions, in case Node.js aborts when it frees a broken one. */
 const SERVER = `
   const server = http2.createServer((request, response) => request.resume().on('end', () => response.end()));
   const sessions = [];
@@ -183,8 +183,8 @@ describe("Node's own HTTP/2 server", () => {
   afterAll(() => void server.kill('SIGKILL'));
 
   it.each(cases)('answers $name by $verdict', async ({ frames, verdict: expected }) => {
-    // Releases differ. Some end the session with INTERNAL_ERROR before nghttp2 has sent its own code, and the nghttp2
-    // of Node.js 24.16 ends the connection for a malformed request.
+    // Builds differ. Some end the session with INTERNAL_ERROR before nghttp2 has sent its own code, and some releases
+    // of nghttp2 end the connection for a malformed request.
     const general = expected.startsWith('goaway') ? 'goaway 2' : 'goaway 1';
     expect([[expected], [general]]).toContainEqual(
       verdict(await answerOfNode(port, Buffer.concat([greeting, ...frames]))),

@@ -51,8 +51,8 @@ class PromiseHooks {
   }
 }
 
-/** The async hooks of the lab's own process, such as those of jest's AsyncLocalStorage. While any is enabled,
- * `MakeCallback` of Node.js 22 drops the exception or termination of the callback that it calls. */
+/** The async hooks of the lab's own process. They are suspended during a step: C++ would tell them of a program's
+ * native objects, and call the program's callbacks through them. */
 class AsyncHooks {
   private readonly fields: Uint32Array;
   /** The places in `fields` from which C++ learns that hooks are enabled. */

@@ -3,8 +3,7 @@
 import vm from 'node:vm';
 
 /** Makes a function that returns the whole stack, innermost frame first. It has a context of its own, where no test
- * runner or program limits or rewrites stacks. With an infinite limit Node.js 26 aborts while the inspector is
- * active. */
+ * runner or program limits or rewrites stacks. With an infinite limit Node.js aborts while the inspector is active. */
 export const stackReader = (): (() => readonly string[]) =>
   vm.runInNewContext(
     `Error.stackTraceLimit = 1e6;

@@ -75,8 +75,8 @@ setInterval(() => {
 }, ${LOOK_MS});`;
 
 /** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time.
- * It must run no regular expression. The step may be in one, and in Node.js 20 a second one can free the backtrack
- * stack that the first goes on with. */
+ * It must run no regular expression. The step may be in one, and a second one would use the backtrack stack that the
+ * first goes on with: V8 has one for each thread. */
 type Handler = (isOverdue: boolean) => boolean;
 
 export class Watch {

@@ -1,5 +1,5 @@
-// `Temporal.Now` in a program's realm: the present is its host's, and the default time zone is its container's. Builds
-// of Node.js 26 may have `Temporal`; earlier versions have it behind a V8 flag.
+// `Temporal.Now` in a program's realm: the present is its host's, and the default time zone is its container's. Some
+// builds of Node.js have no `Temporal`.
 
 import type { Foreign } from '../internals/foreign.js';
 import type { TimeZone } from './time-zone.js';
@@ -19,7 +19,7 @@ export function virtualizeTemporal(global: Foreign, now: () => number, zone: () 
     plainTimeISO: (timeZone: unknown) => zoned(timeZone)['toPlainTime']!(),
   };
   const { Now: shown } = temporal;
-  // Drafts of the standard have further functions, which read the machine's clock.
+  // Any further function would read the machine's clock.
   for (const name of Object.getOwnPropertyNames(shown)) Reflect.deleteProperty(shown!, name);
   for (const [name, value] of Object.entries(functions)) {
     Object.defineProperty(shown, name, { value, writable: true, configurable: true });

@@ -80,7 +80,7 @@ function nativeBase({ machine, realm }: NodeProcess, name: string): unknown {
   return adoptingClass(realm, foreign(Object.getPrototypeOf(keys[name])));
 }
 
-/** Node.js 26 derives a class from this one, and calls its methods on the objects. */
+/** Node's library derives a class from this one, and calls its methods on the objects. */
 function certificateBase({ machine, realm }: NodeProcess): unknown {
   const { InternalX509Certificate } = machine.node.require('internal/crypto/x509');
   const Native = foreign(Object.getPrototypeOf(InternalX509Certificate));

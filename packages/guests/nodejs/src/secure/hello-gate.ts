@@ -1,5 +1,5 @@
-// A TLS server's callbacks for SNI, OCSP and sessions on Node.js 26. Its C++ would make them from the simulator's real
-// event loop, at no fixed virtual time. The gate holds the client's first bytes back and makes the callbacks itself.
+// A TLS server's callbacks for SNI, OCSP and sessions. C++ would make them from the simulator's real event loop, at
+// no fixed virtual time. The gate holds the client's first bytes back and makes the callbacks itself.
 
 import { type Foreign, foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
@@ -10,7 +10,7 @@ import { heard } from './tls-callbacks.js';
 
 const SESSION_BYTES = 32;
 
-/** Whether this Node.js needs the gate. */
+/** Whether this Node.js needs the gate. Early releases of Node.js 26 do not. */
 export const defersHelloCallbacks = (node: NodeProcess): boolean =>
   'clientHelloDone' in (foreign(node.native('tls_wrap')['TLSWrap']).prototype as object);
 

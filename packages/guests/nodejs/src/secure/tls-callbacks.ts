@@ -66,7 +66,7 @@ export function listen(
   inner['enableKeylogCallback']!();
 }
 
-/** Node.js 26 reads into one large buffer that all streams of the process share. */
+/** C++ may read into one large buffer that all streams of the process share. */
 function ownBytes({ realm, streams }: NodeProcess, buffer: unknown): unknown {
   if (buffer === undefined) return undefined;
   const { readBytes, readOffset } = streams;

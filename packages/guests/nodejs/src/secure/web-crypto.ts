@@ -1,5 +1,5 @@
-// Jobs of Web Crypto, as Node.js has them from version 24 on: they answer with promises, and C++ makes the keys. Here
-// they are done like all others, and the keys are made by the program's own library.
+// Jobs in the mode `kCryptoJobWebCrypto`, which early releases of Node.js 26 lack: they answer with promises, and C++
+// makes the keys. Here they are done like all others, and the keys are made by the program's own library.
 
 import { type Foreign, foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
