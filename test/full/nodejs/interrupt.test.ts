@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-// In Node.js 20 a regular expression can free the backtrack stack of an interrupted one, and the lab dies of SIGSEGV.
+// A regular expression would use the backtrack stack of an interrupted one, which can end the lab with SIGSEGV.
 test("the watchdog's interrupt runs no regular expression", () => {
   const home = mkdtempSync(join(tmpdir(), 'netreel-interrupt-'));
   const { stdout, stderr } = spawnSync(process.execPath, [join(__dirname, 'interrupt.mjs')], {

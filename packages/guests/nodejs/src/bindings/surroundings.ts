@@ -1,8 +1,10 @@
 // Small bindings that tell of the running process as a whole: here each tells of the program.
 
+import { types } from 'node:util';
 import { type Foreign, foreign } from '../internals/foreign.js';
 import { heapSlices } from '../memory/allocations.js';
 import { adoptingClass } from './adopting.js';
+import { type Method, guardedCall } from './guarded.js';
 import { type BindingMaker, nothing } from './maker.js';
 import { refusedBinding } from './refused.js';
 
@@ -65,6 +67,10 @@ export const buffer: BindingMaker = (node) => {
   return {
     ...node.native('buffer'),
     ...heapSlices(node.native('buffer')),
+    // The reader of ZIP files hands on what a program gave it.
+    isUtf8: guardedCall(realm, 'isUtf8', node.native('buffer')['isUtf8'] as Method, [
+      (value) => types.isTypedArray(value) || types.isAnyArrayBuffer(value),
+    ]),
     setBufferPrototype: nothing,
     // The real offset depends on an address, and would show as `byteOffset`.
     arrayBufferAlignedOffset: () => 0,

@@ -13,9 +13,9 @@ const INDEXES = ['index.js', 'index.json', 'index.node'] as const;
 export class ModuleFiles {
   constructor(private readonly places: Places) {}
 
-  /** 0 for a file, 1 for a folder. A path in bytes, which only `fs.cp` passes, counts as the working directory. */
+  /** 0 for a file, 1 for a folder. */
   kindOf(path: unknown): number {
-    const found = this.places.tree.stat(this.places.absolute(typeof path === 'string' ? path : ''));
+    const found = this.places.tree.stat(this.places.absolute(path));
     return found === undefined ? NOTHING_THERE : found.kind === 'folder' ? 1 : 0;
   }
 

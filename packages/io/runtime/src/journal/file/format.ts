@@ -46,7 +46,7 @@ export function encodeEntry(kind: number, ...parts: readonly Uint8Array[]): Buff
 
 const viewOf = ({ buffer, byteOffset, length }: Uint8Array): DataView => new DataView(buffer, byteOffset, length);
 
-/** The part of a head that its own check sum covers. Node.js 24's `crc32` refuses a DataView in optimised code. */
+/** The part of a head that its own check sum covers. Node's `crc32` can refuse a DataView in optimised code. */
 const summedBytes = new Uint8Array(9);
 const summed = viewOf(summedBytes);
 
