@@ -72,7 +72,7 @@ async function inspect(port: number, transcript: string): Promise<void> {
   let output = '';
   for (const pipe of [client.stdout, client.stderr])
     pipe.on('data', (bytes: Buffer) => {
-      // Node.js 20 calls every pause a break.
+      // Only the place counts, whether a step or a breakpoint led there.
       output = `${output}${String(bytes)}`.replace('step in ', 'break in ');
     });
   try {

@@ -1,10 +1,6 @@
-// A debugger as small as one can be: it speaks the inspector's protocol over a WebSocket, which Node.js 20 has no class
-// for yet.
+// A small client of the inspector's protocol.
 
-import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { get } from 'node:http';
-import type { Socket } from 'node:net';
 
 export interface Notice {
   readonly method: string;
@@ -30,26 +26,18 @@ export class Debugger {
   readonly notices: Notice[] = [];
   private readonly answers = new Map<number, (answer: Answer) => void>();
   private readonly listeners = new Set<(notice: Notice) => void>();
-  private received = Buffer.alloc(0);
   private asked = 0;
 
-  private constructor(private readonly socket: Socket) {
-    socket.on('data', (bytes: Buffer) => this.take(bytes));
-    socket.on('close', () => {
+  private constructor(private readonly socket: WebSocket) {
+    socket.addEventListener('message', ({ data }) => this.heard(JSON.parse(data as string) as Answer | Notice));
+    socket.addEventListener('close', () => {
       for (const each of [...this.listeners]) each({ method: 'closed', params: {} });
     });
   }
 
   static async connect(url: string): Promise<Debugger> {
-    const request = get(url.replace('ws:', 'http:'), {
-      headers: {
-        'Connection': 'Upgrade',
-        'Upgrade': 'websocket',
-        'Sec-WebSocket-Version': '13',
-        'Sec-WebSocket-Key': randomBytes(16).toString('base64'),
-      },
-    });
-    const [, socket] = (await once(request, 'upgrade')) as [unknown, Socket];
+    const socket = new WebSocket(url);
+    await once(socket, 'open');
     return new Debugger(socket);
   }
 
@@ -58,7 +46,7 @@ export class Debugger {
     const answer = new Promise<Answer>((resolve) => {
       this.answers.set(id, resolve);
     });
-    this.send(JSON.stringify({ id, method, params }));
+    this.socket.send(JSON.stringify({ id, method, params }));
     const { result, error } = await answer;
     if (error !== undefined) throw new Error(error.message);
     return result as T;
@@ -101,36 +89,11 @@ export class Debugger {
   }
 
   close(): void {
-    this.socket.destroy();
+    this.socket.close();
   }
 
   private urlOf(scriptId: string): string | undefined {
     return this.scripts().find((script) => script.scriptId === scriptId)?.url;
-  }
-
-  private send(text: string): void {
-    const payload = Buffer.from(text);
-    // A mask of zeros changes nothing.
-    const head = Buffer.alloc(8);
-    head.writeUInt16BE(0x81fe);
-    head.writeUInt16BE(payload.length, 2);
-    this.socket.write(Buffer.concat([head, payload]));
-  }
-
-  private take(bytes: Buffer): void {
-    this.received = Buffer.concat([this.received, bytes]);
-    while (this.received.length > 1) {
-      const short = this.received[1]!;
-      const start = short < 126 ? 2 : short === 126 ? 4 : 10;
-      if (this.received.length < start) return;
-      const length =
-        short < 126 ? short : short === 126 ? this.received.readUInt16BE(2) : Number(this.received.readBigUInt64BE(2));
-      if (this.received.length < start + length) return;
-      const text = this.received.toString('utf8', start, start + length);
-      const isText = (this.received[0]! & 15) === 1;
-      this.received = this.received.subarray(start + length);
-      if (isText) this.heard(JSON.parse(text) as Answer | Notice);
-    }
   }
 
   private heard(message: Answer | Notice): void {

@@ -50,7 +50,7 @@ export function drive(
   };
   const driven = { connection, flush };
   Object.assign(heard, listener(driven));
-  socket.on('data', (bytes) => {
+  socket.on('data', (bytes: Buffer) => {
     connection.receive(bytes);
     flush();
   });

@@ -113,7 +113,7 @@ async function answerOfNode(port: number, input: Buffer): Promise<Buffer> {
   const pieces: Buffer[] = [];
   const socket = connect(port, '127.0.0.1');
   socket.on('error', () => {});
-  socket.on('data', (piece) => pieces.push(piece));
+  socket.on('data', (piece: Buffer) => pieces.push(piece));
   socket.write(input);
   await new Promise<void>((done) => {
     socket.on('close', done);

@@ -4,7 +4,9 @@ import { readHistoryText } from '../read.js';
 
 const BEGIN_MS = Date.parse('2026-12-31T23:59:50Z');
 /** One probe a second: 20 ms, then 80 ms from second 5, and an outage from second 8 to 13. */
-const ROUND_TRIPS = Array.from({ length: 30 }, (_, probe) => (probe >= 8 && probe < 13 ? 0 : probe < 5 ? 20 : 80));
+const ROUND_TRIPS: number[] = Array.from({ length: 30 }, (_, probe) =>
+  probe >= 8 && probe < 13 ? 0 : probe < 5 ? 20 : 80,
+);
 
 const lines = (line: (probe: number, ms: number, at: Date) => string, roundTrips = ROUND_TRIPS): string =>
   roundTrips.map((ms, probe) => line(probe, ms, new Date(BEGIN_MS + probe * 1000 + ms))).join('\n');
