@@ -34,7 +34,6 @@ export async function rollUpDeclarations() {
       project,
       '--no-check',
       '--no-banner',
-      '--export-referenced-types=false',
       '--inline-declare-externals',
       '--external-inlines',
       ...[...packageFolders.keys()].map((name) => `@netreel/${name}`),
