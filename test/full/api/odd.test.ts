@@ -2,6 +2,7 @@
 // Whatever comes, the socket goes on answering.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -50,28 +51,19 @@ it('are refused as a real engine refuses them', async () => {
   expect(differing).toEqual([]);
 });
 
-/** All that comes back for some bytes, until the other side closes. */
-function send(text: string): Promise<string> {
-  return new Promise((resolve) => {
-    const connection = connect(socket, () => connection.write(text));
-    let heard = '';
-    connection.on('data', (bytes) => {
-      heard += String(bytes);
-    });
-    connection.on('close', () => resolve(heard));
-    connection.on('error', () => resolve(heard));
-  });
-}
-
 it('may offer another protocol, which is left aside', async () => {
   const body = '{"Name":"offered"}';
-  const heard = await send(
+  const connection = connect(socket).setEncoding('latin1');
+  connection.write(
     'POST /v1.41/networks/create HTTP/1.1\r\nHost: d\r\n'
       + 'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n'
       + 'Content-Type: application/json\r\n'
-      + `Content-Length: ${body.length}\r\n\r\n${body}GET /_ping HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n`,
+      + `Content-Length: ${body.length}\r\n\r\n${body}`,
   );
-  expect(heard).toMatch(/^HTTP\/1\.1 201 Created[^]*HTTP\/1\.1 200 OK[^]*OK$/);
+  // Only the answer tells the client which protocol the connection has now.
+  await once(connection, 'readable');
+  connection.write('GET /_ping HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n');
+  expect((await connection.toArray()).join('')).toMatch(/^HTTP\/1\.1 201 Created[^]*HTTP\/1\.1 200 OK[^]*OK$/);
   expect(await ask(socket, 'GET', '/networks/offered')).toMatchObject({ status: 200 });
 });
 

@@ -35,12 +35,15 @@ export class HijackedAnswer implements CallListener {
       this.releaseOutput();
       decoder.write(bytes);
     });
-    connection.on('end', () => {
+    const ended = (): void => {
       this.releaseOutput();
       if (this.over) return;
       decoder.flush();
       call.inputEnded();
-    });
+    };
+    // The client may have closed its side while the request's body was being read.
+    if (connection.readableEnded) ended();
+    else connection.on('end', ended);
     connection.on('close', () => {
       clearTimeout(this.headStart);
       if (!this.over) call.abandon();

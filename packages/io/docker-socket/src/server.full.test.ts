@@ -253,6 +253,20 @@ describe('a connection that is taken over', () => {
     expect(script.log).toEqual(['given echo\n', 'ended']);
   });
 
+  it('begins after a body that arrives later than its headers', async () => {
+    const script = new Script(streams('bytes'));
+    const path = await listen(script);
+    const socket = connect({ path, allowHalfOpen: true });
+    const [head, rest] = EXEC('{"Tty":true}', 'echo\n').split(/(?=true)/);
+    socket.write(head!);
+    // By the answer on a later connection, the server has read the first part.
+    await send(path, 'OPTIONS', '/');
+    socket.end(rest!);
+    expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 101 [^]*\r\n\r\necho\n$/);
+    expect(script.requests[0]!.body).toEqual({ Tty: true });
+    expect(script.log).toEqual(['given echo\n', 'ended']);
+  });
+
   it('sends the head alone, so that a client may read it through a buffer of its own', async () => {
     const script = new Script((_, listener) => {
       listener.begun({ status: 200, framing: 'bytes', duplex: false, type: '' });

@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from 'node:https';
 import type { Duplex } from 'node:stream';
 import type { AddressInfo, Socket } from 'node:net';
-import { type ApiAnswer, type ApiRequest, type BodyFlaw, type EngineDoor, type Target, documentOf, engineHeaders,
+import { type ApiAnswer, type ApiRequest, type BodyFlaw, type EngineDoor, type Target, engineHeaders,
   isHijack, readTarget } from '@netreel/docker-api';
 import type { EngineProfile } from '@netreel/sim';
 import { isSameOrigin } from '@netreel/text';
@@ -31,8 +31,6 @@ export interface TlsFiles {
 const SOCKET_MODE = 0o660;
 /** As much as Go's server takes. */
 const HEADERS_BYTES_MAX = 1024 * 1024;
-/** Headers, and words of Connection, that offer another protocol. */
-const OFFERS = /^(upgrade|http2-settings)$/i;
 const METHODS: readonly string[] = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE'];
 const FOREIGN: ApiAnswer = { status: 403,
   body: { message: "the request's Host or Origin is not this lab's; address it as localhost or by an IP address" } };
@@ -50,7 +48,7 @@ export class DockerSocket {
   /** `profile` is asked for each request: an upgrade changes it. */
   static async listen(place: Place, door: EngineDoor, profile: () => EngineProfile): Promise<DockerSocket> {
     const settings = { maxHeaderSize: HEADERS_BYTES_MAX, requestTimeout: 0, keepAliveTimeout: 0,
-      requireHostHeader: false };
+      requireHostHeader: false, shouldUpgradeCallback: isStreamRequest };
     const server = 'tls' in place && place.tls !== undefined
       ? createTlsServer({ ...settings, ...place.tls, requestCert: true, rejectUnauthorized: true })
         // docker closes its side of an attached stream and keeps reading. Plain HTTP servers allow that by default.
@@ -89,7 +87,7 @@ export class DockerSocket {
       connection.on('close', () => this.connections.delete(connection));
     });
     server.on('request', (request, response) => { void this.answer(request, response); });
-    server.on('upgrade', (request, connection, head) => { this.upgrade(request, connection, head); });
+    server.on('upgrade', (request, connection, head) => { void this.upgrade(request, connection, head); });
     server.on('connect', (_request, connection) => refuseVerb(connection));
     // A body that is waited for may come.
     server.on('checkContinue', (request, response) => {
@@ -197,24 +195,6 @@ export class DockerSocket {
       piece: () => undefined, answered: () => answer.answered(refusal), lost: () => answer.lost() });
   }
 
-  /**
-   * An offer to speak another protocol (Java's client offers HTTP/2 each time) may be left aside: the request is read
-   * once more, without it.
-   */
-  private answerPlainly({ method, url, httpVersion, rawHeaders }: IncomingMessage, connection: Duplex,
-    head: Buffer): void {
-    const lines = rawHeaders.flatMap((name, place) => {
-      if (place % 2 === 1 || OFFERS.test(name)) return [];
-      const value = rawHeaders[place + 1]!;
-      const kept = /^connection$/i.test(name) ? value.split(',').filter((word) => !OFFERS.test(word.trim())).join(',')
-        : value;
-      return kept === '' ? [] : [`${name}: ${kept}\r\n`];
-    });
-    connection.unshift(Buffer.concat([Buffer.from(`${method!} ${url!} HTTP/${httpVersion}\r\n${lines.join('')}\r\n`,
-      'latin1'), head]));
-    this.server.emit('connection', connection);
-  }
-
   private takeOver(request: IncomingMessage, response: ServerResponse, target: Target): void {
     response.shouldKeepAlive = false;
     response.useChunkedEncodingByDefault = false;
@@ -229,11 +209,7 @@ export class DockerSocket {
     response.on('error', () => response.destroy());
   }
 
-  private upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): void {
-    if (!isHijack(request.method!, request.url!.replace(/\?.*$/, '').replace(/^\/v[0-9.]+(?=\/)/, ''))) {
-      this.answerPlainly(request, connection, head);
-      return;
-    }
+  private async upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void> {
     const answer = new HijackedAnswer(connection, this.headersFor(request), true);
     const target = readTarget(request.url!, this.profile());
     connection.on('error', () => connection.destroy());
@@ -246,37 +222,18 @@ export class DockerSocket {
       answer.answered({ status: 'message' in target ? 400 : 404, body: { message } });
       return;
     }
-    readAhead(connection, head, Number(request.headers['content-length'] ?? 0), (bytes, rest) => {
-      const body = documentOf(bytes.toString('utf8'), request.headers['content-type'] ?? '', 'POST', target.path);
-      if (isFlaw(body)) {
-        answer.answered({ status: body.status, body: { message: body.message } });
-        return;
-      }
-      answer.listenFor(this.door.call(requestOf(request, target, body), answer), rest);
-    });
+    // The stream begins after the request's body, which only the start of an exec uses.
+    const isAttach = target.path.startsWith('/containers/');
+    const body = isAttach ? { body: null } : await readBody(request, target.path);
+    if (body === undefined) connection.destroy();
+    else if (isFlaw(body)) answer.answered({ status: body.status, body: { message: body.message } });
+    else answer.listenFor(this.door.call(requestOf(request, target, body), answer), head);
   }
 }
 
-/** The body of a request that asked for an upgrade lies before the stream itself. */
-function readAhead(connection: Duplex, head: Buffer, size: number, done: (body: Buffer, rest: Buffer) => void): void {
-  if (!(size >= 0 && size <= HEADERS_BYTES_MAX)) {
-    connection.destroy();
-    return;
-  }
-  let held = head;
-  const whole = (): boolean => {
-    if (held.length < size) return false;
-    connection.removeListener('data', more);
-    done(held.subarray(0, size), held.subarray(size));
-    return true;
-  };
-  const more = (bytes: Buffer): void => {
-    held = Buffer.concat([held, bytes]);
-    whole();
-  };
-  if (whole()) return;
-  connection.on('data', more);
-  connection.on('end', () => { if (held.length < size) connection.destroy(); });
+/** Other offers of a protocol are left aside: Java's client offers HTTP/2 each time. */
+function isStreamRequest({ method, url }: IncomingMessage): boolean {
+  return isHijack(method!, url!.replace(/\?.*$/, '').replace(/^\/v[0-9.]+(?=\/)/, ''));
 }
 
 function requestOf(request: IncomingMessage, target: Target, body: Body): ApiRequest {
