@@ -47,6 +47,22 @@ describe('in one lab', () => {
     ]);
   });
 
+  it('each program has its own Temporal, where this build of Node.js has one', () => {
+    write('/app', 'child.cjs', 'if (globalThis.Temporal) Temporal.marked = Temporal.Now.timeZoneId();');
+    write(
+      '/app',
+      'temporal.cjs',
+      `process.env.TZ = 'Asia/Tokyo';
+      require('child_process').execSync('TZ=Europe/Oslo node /app/child.cjs');
+      if (globalThis.Temporal) {
+        const { Now, Instant, marked } = Temporal;
+        const isNow = Math.abs(Now.instant().epochMilliseconds - Date.now()) < 5;
+        console.log(Now.timeZoneId(), isNow, marked, new Date().toTemporalInstant() instanceof Instant);
+      }`,
+    );
+    expect(run('/app/temporal.cjs').stdout).toBe('Temporal' in globalThis ? 'Asia/Tokyo true undefined true\n' : '');
+  });
+
   it('an error in a file with a source map begins with its line, once', () => {
     write('/app', 'empty.mjs', '');
     write('/app', 'wrong.mjs', "import { missing } from './empty.mjs';\n//# sourceMappingURL=wrong.mjs.map");

@@ -98,8 +98,9 @@ function look(value, path, depth) {
   if (value === null || typeof value !== 'object' || ArrayBuffer.isView(value) || found.has(value)) return;
   found.add(value);
   for (let shape = value; Object.getPrototypeOf(shape) !== null; shape = Object.getPrototypeOf(shape)) {
-    // Arrays and such like of the simulator are harmless.
-    if (/\[native code\]/.test(globalThis[shape.constructor?.name])) continue;
+    // JavaScript's own classes are harmless, also those of another context.
+    const kind = shape.constructor?.name;
+    if (/\[native code\]/.test(globalThis[kind] ?? globalThis.Temporal?.[kind])) continue;
     for (const name of Reflect.ownKeys(shape)) {
       const { value: member } = Object.getOwnPropertyDescriptor(shape, name);
       if (isBare(member)) process._rawDebug(`!${path}.${String(name)} is not guarded`);

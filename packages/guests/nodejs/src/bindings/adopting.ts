@@ -4,6 +4,7 @@
 import type { Binding, Foreign } from '../internals/foreign.js';
 import { foreign } from '../internals/foreign.js';
 import type { Realm } from '../internals/realm.js';
+import { object } from './guarded.js';
 import { libraryCall } from './library-calls.js';
 
 type Callable = (this: unknown, ...given: unknown[]) => unknown;
@@ -31,12 +32,20 @@ export function adoptingClass(realm: Realm, Native: Foreign, within = directly):
   /** Some classes have methods for each object, and those do not look at whose they are. */
   let own: readonly string[] | undefined;
   const owners = new WeakSet<object>();
-  const Adopting = function (...given: unknown[]): object {
-    const made = realm.guarded(() => within(() => Reflect.construct(Native, given, new.target!) as object));
-    own ??= protect(realm, Native.name as unknown as string, made, shape, within, owners);
+  const claim = (made: object): object => {
+    own ??= protect(realm, Native.name as unknown as string, made, shape, claiming, owners);
     for (const name of own) delete (made as Record<string, unknown>)[name];
     if (own.length > 0) owners.add(made);
     return made;
+  };
+  /** A method can answer with a new object of the class, as a histogram's `snapshot` does. */
+  const claiming: Within = (action) => {
+    const answer = within(action);
+    if (object(answer) && Object.getPrototypeOf(answer) === Native.prototype) claim(answer as object);
+    return answer;
+  };
+  const Adopting = function (...given: unknown[]): object {
+    return claim(realm.guarded(() => within(() => Reflect.construct(Native, given, new.target!) as object)));
   } as unknown as new (...given: unknown[]) => object;
   Object.defineProperty(Adopting, 'prototype', { value: shape });
   Object.defineProperty(Adopting, 'name', { value: Native.name });
@@ -50,7 +59,7 @@ export function adoptingClass(realm: Realm, Native: Foreign, within = directly):
     native !== null && Object.getPrototypeOf(native) !== null;
     native = Object.getPrototypeOf(native) as object | null
   ) {
-    protect(realm, Native.name as unknown as string, native, shape, within);
+    protect(realm, Native.name as unknown as string, native, shape, claiming);
   }
   realm.adoptAs(Native.prototype as object, shape);
   return foreign(Adopting);

@@ -20,6 +20,9 @@ const SOURCE = `(function (now, random, blocked, waits, notified, framesMax) {
     configurable: true });
   const draw = random;
 
+  // V8 makes these at their first use, for the context of whoever uses them. That must not be the simulator.
+  void [globalThis.Temporal, Date.prototype.toTemporalInstant];
+
   // Without a date these take the machine's.
   const shape = Intl.DateTimeFormat.prototype;
   const { get: formatOf } = Object.getOwnPropertyDescriptor(shape, 'format');
