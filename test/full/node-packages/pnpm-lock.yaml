@@ -20,6 +20,9 @@ importers:
       express-session:
         specifier: 1.19.0
         version: 1.19.0
+      ioredis:
+        specifier: 6.2.0
+        version: 6.2.0
       jsonwebtoken:
         specifier: 9.0.3
         version: 9.0.3
@@ -120,9 +123,6 @@ importers:
       hono:
         specifier: 5.0.9
         version: 5.0.9
-      ioredis:
-        specifier: 6.2.0
-        version: 6.2.0
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4

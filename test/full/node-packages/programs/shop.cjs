@@ -5,7 +5,6 @@ const { once } = require('node:events');
 const { Queue, QueueEvents, Worker } = require('bullmq');
 const express = require('express');
 const session = require('express-session');
-const { RedisStore } = require('connect-redis');
 const jwt = require('jsonwebtoken');
 const { Pool } = require('pg');
 const pino = require('pino');
@@ -24,6 +23,7 @@ const order = z.object({ what: z.string().min(2), count: z.coerce.number().int()
 const connection = { host: 'redis' };
 
 async function start() {
+  const { RedisStore } = await import('connect-redis');
   const redis = await createClient({ url: 'redis://redis' }).connect();
   const pool = new Pool({ connectionString: 'postgres://app:secret@db/shop' });
   await pool.query('create table orders (id serial primary key, what text, count int)');
