@@ -81,7 +81,8 @@ async function slowReader() {
   server.close();
 }
 
-function values() {
+async function values() {
+  console.log(await new Response(new Blob(['in ', 'pieces']).stream()).text());
   const bytes = randomFillSync(new Uint32Array(8), 2, 4);
   console.log([...bytes].map(Boolean).join(','));
   console.log(zlib.crc32c?.('123456789'), typeof performance.nodeTiming.uvMetricsInfoBigInt?.loopCount);

@@ -32,6 +32,9 @@ function guarded(realm: Realm, inner: object): object {
   return guardObject(realm, inner, { slice: [size, size] }, (answer) =>
     !object(answer) || 'slice' in (answer as object)
       ? realm.adopt(answer)
-      : guardObject(realm, answer as object, { pull: [callable], setWakeup: [callable] }),
+      : guardObject(realm, answer as object, {
+          pull: [callable],
+          setWakeup: [(wake) => wake === undefined || callable(wake)],
+        }),
   );
 }
