@@ -114,7 +114,7 @@ describe('a watcher', () => {
   });
 
   it('looks into folders if it is recursive', async () => {
-    expect(await seen('recursive', 'echo > $DATA/deep/file')).toEqual(['rename deep/file']);
+    expect(await seen('recursive', 'echo > $DATA/deep/file')).toEqual(['rename deep/file', 'change deep/file']);
   });
 
   it('lets the program end once it is unreferenced', async () => {
