@@ -31,12 +31,12 @@ it('finds tests with > in their names', () => {
   try {
     writeFileSync(join(folder, 'names.test.js'), SUITE);
     const commands = [...run('').matchAll(/^again: npx vitest run (.*)$/gm)].map(([, words]) => words!);
-    expect(commands).toEqual(
-      ['from a > b', 'a shop > its stock is there', 'a shop > its stock goes a > b'].map(
-        (name) => `names.test.js -t '${name}'`,
-      ),
-    );
-    expect(run(commands[2]!)).toMatch(/Tests +1 passed \| 2 skipped/);
+    expect(new Set(commands).size).toBe(3);
+    for (const command of commands) {
+      const output = run(command);
+      expect(output).toMatch(/Tests +1 passed \| 2 skipped/);
+      expect(output).toContain(`again: npx vitest run ${command}\n`);
+    }
   } finally {
     rmSync(folder, { recursive: true });
   }

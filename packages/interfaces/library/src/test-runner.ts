@@ -15,11 +15,6 @@ interface ExpectState {
   readonly currentTestName?: string;
 }
 
-interface VitestTask {
-  readonly name: string;
-  readonly suite?: VitestTask;
-}
-
 /** Both keep the state of `expect` where other copies of their libraries find it. */
 function stateOfExpect(): ExpectState {
   const known = globalThis as { readonly [key: symbol]: unknown; readonly expect?: unknown };
@@ -34,22 +29,16 @@ function stateOfExpect(): ExpectState {
   return (known[Symbol.for('$$jest-matchers-object')] as { state?: ExpectState } | undefined)?.state ?? {};
 }
 
-/** Vitest puts ` > ` between a suite and its tests, and looks for a blank there. A name may have a ` > ` of its own. */
-function searchedByVitest(testName: string): string {
-  const { current } = (globalThis as { __vitest_worker__?: { current?: VitestTask } }).__vitest_worker__ ?? {};
-  const names: string[] = [];
-  for (let task = current; task !== undefined; task = task.suite) names.unshift(task.name);
-  // Of tests that run side by side the worker knows one.
-  return names.join(' > ') === testName ? names.join(' ') : testName.replaceAll(' > ', ' ');
-}
+/** Between a suite and its tests, Vitest's `-t` looks for ` > ` from version 5 on, and for a blank before. */
+const forAnyVitest = (pattern: string): string => pattern.replaceAll(' > ', ' (> )?');
 
 /** The test that runs now. Its name is known inside of it, and not in hooks before the first one. */
 export function runningTest(environment: NodeJS.ProcessEnv = process.env): RunningTest {
-  const { testPath, currentTestName = '' } = stateOfExpect();
+  const { testPath, currentTestName: test = '' } = stateOfExpect();
   const script = testPath ?? process.argv[1] ?? '';
   const file = script === '' ? '' : relative(process.cwd(), script);
-  const test = environment['VITEST'] === undefined ? currentTestName : searchedByVitest(currentTestName);
-  const pattern = test.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const literal = test.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const pattern = environment['VITEST'] === undefined ? literal : forAnyVitest(literal);
   const only = test === '' ? [] : ['-t', shellWord(pattern)];
   const runner =
     environment['VITEST'] !== undefined
