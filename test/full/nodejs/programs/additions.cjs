@@ -54,7 +54,7 @@ async function pendingReads() {
   const client = net.connect({ port: server.address().port, host: '127.0.0.1' });
   const [[far]] = await Promise.all([once(server, 'connection'), once(client, 'connect')]);
   const { _handle: handle } = client;
-  console.log(handle.hasPendingRead?.());
+  console.log(handle.hasPendingRead?.() ?? false);
   handle.readStop();
   far.end('x');
   while (handle.hasPendingRead?.() === false) await new Promise((resolve) => setTimeout(resolve, 1));
