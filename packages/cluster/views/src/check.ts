@@ -5,6 +5,7 @@ import type { Prose, SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { Cause } from './check-cause.js';
 import type { Placed } from './lab-fold.js';
+import type { Mechanism } from './mechanism.js';
 
 /** The steps of each fork count from 0 again. */
 export type StepId = Pick<StepResult, 'index' | 'fork'>;
@@ -77,6 +78,8 @@ export interface FailedCheck extends Observed {
   readonly after?: Placed;
   /** What led to that record, the last first: `NODE/SEQUENCE what happened`. */
   readonly because?: readonly string[];
+  /** Absent unless it was looked for, and the history shows one. */
+  readonly mechanism?: Mechanism;
   /** For the availability of a test service: too many of its runs have failed. */
   readonly isOfTests?: true;
 }

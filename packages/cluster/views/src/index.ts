@@ -7,6 +7,7 @@ export { askedBy, checkNameOf, isAlways, isGoal, isSameStep, stepIdOf } from './
 export type { Check, FailedCheck, Property, Subject, UndecidedCheck } from './check.js';
 export { type Cause, type CauseId, type Complaint, type StartFailure, complain, isSameCause,
   troubleOf } from './check-cause.js';
+export type { Mechanism, MechanismKind } from './mechanism.js';
 export { withoutNumbers } from './signature.js';
 export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredShare, readableLoad }
   from './availability.js';
