@@ -20,7 +20,6 @@ const FIRST_SEED = Number(process.env['NETREEL_FUZZ_SEED'] ?? (IS_EXHAUSTIVE ? 1
 const COUNT = Number(process.env['NETREEL_FUZZ_INPUTS'] ?? (IS_EXHAUSTIVE ? 300 : 14));
 const SEEDS = Array.from({ length: COUNT }, (_, index) => FIRST_SEED + index);
 const PAUSE_MS = 100;
-const BY_CHANCE = ['loss', 'bursts', 'jitter', 'duplicate', 'reorder', 'corrupt'];
 const NANOSECOND_MS = 1e-6;
 
 const folder = temporaryFolder();
@@ -48,8 +47,6 @@ function commonPart({ steps, measure, ...keys }: Keys): Keys {
     const action = hostOf(step) ?? ['fault', 'lift', 'wait', 'workload'].find((key) => key in step);
     const { workload, fault, lift } = step;
     if (action === undefined || workload?.script !== undefined) return [];
-    // A test's swarm forms without pauses, so its messages leave other random numbers to a workload's packets.
-    if (keys['swarm'] !== undefined && BY_CHANCE.some((key) => key in (fault ?? {}))) return [];
     // A test cannot have two faults of one name in force.
     if (fault ?? lift) return fault ? { fault: only(fault, (key) => key !== 'id') } : { lift: 'all' };
     if (workload === undefined) return only(step, (key) => key === action || key === 'save' || key === 'resets');

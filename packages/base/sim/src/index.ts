@@ -36,6 +36,7 @@ import * as numberMap from './number-map.js';
 import * as pattern from './pattern.js';
 import * as quirk from './quirks.js';
 import * as random from './random.js';
+import * as flowDraws from './flow-draws.js';
 import * as frames from './frames.js';
 import * as record from './record.js';
 import * as rowMap from './row-map.js';
@@ -63,7 +64,9 @@ export const {
 export type { SimTime } from './time.js';
 export const { pausedNs, pausesIn } = pause;
 export type { Pause, Pauses } from './pause.js';
-export const { hexId } = random;
+export const { hashText, hexId } = random;
+export type { Draws } from './random.js';
+export import FlowDraws = flowDraws.FlowDraws;
 export import RandomStream = random.RandomStream;
 export const { RANK, MAX_NODES } = agenda;
 export import Agenda = agenda.Agenda;

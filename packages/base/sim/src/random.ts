@@ -3,8 +3,10 @@
 
 import { assert } from './assert.js';
 
+const FNV_BASIS = 0x811c9dc5;
+
 /** FNV-1a over the UTF-16 code units of `text`, from `basis`. */
-function hashText(text: string, basis: number): number {
+export function hashText(text: string, basis = FNV_BASIS): number {
   let hash = basis;
   for (let i = 0; i < text.length; i++) {
     hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
@@ -13,43 +15,16 @@ function hashText(text: string, basis: number): number {
 }
 
 /** The finaliser of MurmurHash3: every input bit reaches every output bit. */
-function mix(value: number): number {
+export function mix(value: number): number {
   let h = value | 0;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return (h ^ (h >>> 16)) >>> 0;
 }
 
-/** One named sequence of draws. Its only state is the number of draws made. */
-export class RandomStream {
-  private high = 0;
-  private low = 0;
-  private drawn = 0;
-
-  constructor(seed: number, readonly key: string) {
-    this.follow(seed);
-  }
-
-  /** From here on the draws are those of another seed; their numbers go on. */
-  follow(seed: number): void {
-    this.high = mix(hashText(this.key, 0x811c9dc5) ^ mix(seed));
-    this.low = mix(hashText(this.key, 0x9e3779b9) + mix(Math.floor(seed / 0x1_0000_0000) ^ 0x5bd1e995));
-  }
-
-  /** How many draws were made so far; the next draw has this number. */
-  get draws(): number {
-    return this.drawn;
-  }
-
+export abstract class Draws {
   /** The next whole number from 0 to 2^32 - 1. */
-  word(): number {
-    return this.at(this.drawn++);
-  }
-
-  /** The draw of a number, whatever was drawn before: for what may be left out without a trace. */
-  at(number: number): number {
-    return mix(mix(this.high + Math.imul(number, 0x9e3779b1)) ^ (this.low + number));
-  }
+  abstract word(): number;
 
   /**
    * The next whole number from 0 to `bound` - 1, every one equally likely (draws again rather than fold the rest in).
@@ -78,6 +53,38 @@ export class RandomStream {
       [result[last], result[other]] = [result[other]!, result[last]!];
     }
     return result;
+  }
+}
+
+/** One named sequence of draws. Its only state is the number of draws made. */
+export class RandomStream extends Draws {
+  private high = 0;
+  private low = 0;
+  private drawn = 0;
+
+  constructor(seed: number, readonly key: string) {
+    super();
+    this.follow(seed);
+  }
+
+  /** From here on the draws are those of another seed; their numbers go on. */
+  follow(seed: number): void {
+    this.high = mix(hashText(this.key) ^ mix(seed));
+    this.low = mix(hashText(this.key, 0x9e3779b9) + mix(Math.floor(seed / 0x1_0000_0000) ^ 0x5bd1e995));
+  }
+
+  /** How many draws were made so far; the next draw has this number. */
+  get draws(): number {
+    return this.drawn;
+  }
+
+  word(): number {
+    return this.at(this.drawn++);
+  }
+
+  /** The draw of a number, whatever was drawn before: for what may be left out without a trace. */
+  at(number: number): number {
+    return mix(mix(this.high + Math.imul(number, 0x9e3779b1)) ^ (this.low + number));
   }
 }
 

@@ -62,5 +62,5 @@ export type { Discipline, QdiscDetails, QueueOwner } from './qdisc/discipline.js
 export { Bucket } from './qdisc/bucket.js';
 export { leafQdisc } from './qdisc/leaf.js';
 export { qdiscOptions } from './qdisc/json.js';
-export { flowHash } from './qdisc/flow.js';
+export { drawKeyOf, flowHash } from './qdisc/flow.js';
 export { setEncryptionRules } from './control/forwarding.js';

@@ -2,7 +2,7 @@
 // jitter. 65 quantiles each, the space between two of them drawn evenly. Pareto: shape 3, moved and scaled to mean 0
 // and deviation 1; the mixture is a quarter normal, three quarters Pareto, as netem has it.
 
-import type { RandomStream } from '@netreel/sim';
+import type { Draws } from '@netreel/sim';
 import type { Distribution } from './effects/traffic.js';
 
 const UNIT = 8192;
@@ -36,7 +36,7 @@ export class CorrelatedDraws {
   private last = 0;
   private begun = false;
 
-  constructor(private readonly stream: RandomStream, private readonly correlationPpm: number) {}
+  constructor(private readonly stream: Draws, private readonly correlationPpm: number) {}
 
   /** From 0 to 2^32 - 1. */
   word(): number {

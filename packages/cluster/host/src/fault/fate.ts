@@ -1,7 +1,7 @@
 // What rules make of one message. Every rule that it meets has its say, in the order in which the rules came: delays
 // add up, a copy takes the delays that follow, and nobody brings back what was lost.
 
-import type { RandomStream, SimTime } from '@netreel/sim';
+import type { Draws, SimTime } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, type Frame, IPV4, IPV4_FRAGMENT, read16 } from '@netreel/wire';
 import { type Serialiser, serialiserOf } from '../links/rate.js';
 import { CorrelatedDraws, strayNs } from './distribution.js';
@@ -35,10 +35,10 @@ export interface Strike {
 }
 
 /**
- * `draws`: the rule's own on this path, so that one rule never shifts another's. `backlog`: when each message in the
- * queue of a `bandwidth` rule will have left.
+ * `draws`: those of the message's flow, for this rule and path. `backlog`: when each message in the queue of
+ * a `bandwidth` rule will have left.
  */
-export function strikeOf(rule: FaultRule, effect: Exclude<TrafficEffect, PathReplay>, draws: RandomStream,
+export function strikeOf(rule: FaultRule, effect: Exclude<TrafficEffect, PathReplay>, draws: Draws,
   backlog: SimTime[]): Strike {
   const lose = (fate: Fate): void => { fate.lostTo = rule.id; };
   switch (effect.kind) {
@@ -50,7 +50,8 @@ export function strikeOf(rule: FaultRule, effect: Exclude<TrafficEffect, PathRep
     case 'burst-loss': {
       let bad = false;
       return (_traffic, fate) => {
-        if (draws.chance(bad ? effect.endPpm : effect.beginPpm, 1_000_000)) bad = !bad;
+        // A low draw means the bad state in both, so two runs that differ by one message soon agree again.
+        bad = draws.chance(bad ? 1_000_000 - effect.endPpm : effect.beginPpm, 1_000_000);
         if (draws.chance(bad ? effect.badLossPpm : effect.goodLossPpm, 1_000_000)) lose(fate);
       };
     }
@@ -102,7 +103,7 @@ export function bottleneck(serialise: Serialiser, queue: number, leavesAt: SimTi
 }
 
 /** Changes bytes behind the Ethernet header, whose own check sequence no frame here carries. */
-function corrupt(frame: Frame, bytes: number, draws: RandomStream): void {
+function corrupt(frame: Frame, bytes: number, draws: Draws): void {
   const body = frame.length - ETHERNET.LENGTH;
   if (body <= 0) return;
   for (let count = 0; count < bytes; count++) {

@@ -1,6 +1,6 @@
 // The faults of one node: takes orders, lets rules go when their time is over, and says what becomes of a message.
 
-import { type AnyRecord, MILLISECOND, type Machine, NEVER, type RandomStream, type SimTime,
+import { type AnyRecord, type Draws, FlowDraws, MILLISECOND, type Machine, NEVER, type SimTime,
   assert } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 import { SideEffectRecorder } from '../side-effects/recorder.js';
@@ -28,7 +28,7 @@ export interface MachineFaults {
 interface Asked {
   readonly rule: FaultRule;
   readonly matches: (traffic: Traffic) => boolean;
-  readonly strikes: () => boolean;
+  readonly draws: FlowDraws<Traffic>;
   readonly strike: Strike;
   readonly hits: Hits;
   readonly backlog: SimTime[];
@@ -231,11 +231,12 @@ export class Faults {
     if (asked.length === 0) return undefined;
     const fate = unharmed();
     for (const each of asked) {
-      const { rule, matches, strikes, strike, keptRun } = each;
+      const { rule, matches, draws, strike, keptRun } = each;
       if (concerns?.(rule) === false || !matches(traffic)) continue;
       this.countMessage(each, traffic, nodes[1]);
       each.keptRun = 0;
-      if (!strikes()) continue;
+      draws.select(traffic, this.machine.now());
+      if (rule.chancePpm < PPM && !draws.chance(rule.chancePpm, PPM)) continue;
       const { delayNs } = fate;
       const copies = fate.copies.length;
       strike(traffic, fate, this.machine.now());
@@ -275,7 +276,7 @@ export class Faults {
   }
 
   private firstAsked(path: string, nodes: readonly string[], rule: TrafficRule): Asked {
-    const draws = this.machine.random(`fault/${rule.id}/${path}`);
+    const draws = new FlowDraws<Traffic>(this.machine.random(`fault/${rule.id}/${path}`), ({ drawKey }) => drawKey);
     // At a container's link the place tells the network: the frame is in no tunnel there.
     const { networks: _networks, ...anyNetwork } = rule.traffic;
     const traffic = rule.inside === undefined ? rule.traffic : anyNetwork;
@@ -283,12 +284,11 @@ export class Faults {
     const { effect } = rule;
     const strike = effect.kind === 'replay' ? replayStrike(effect, this.replayPlace(rule, nodes, draws))
       : strikeOf(rule, effect, draws, backlog);
-    return { rule, matches: matcherOf(traffic, this.networks), strike, backlog, keptRun: 0,
-      hits: this.hitsOf(rule),
-      strikes: rule.chancePpm >= PPM ? () => true : () => draws.chance(rule.chancePpm, PPM) };
+    return { rule, matches: matcherOf(traffic, this.networks), draws, strike, backlog, keptRun: 0,
+      hits: this.hitsOf(rule) };
   }
 
-  private replayPlace({ id }: FaultRule, nodes: readonly string[], draws: RandomStream): ReplayPlace {
+  private replayPlace({ id }: FaultRule, nodes: readonly string[], draws: Draws): ReplayPlace {
     const { machine } = this;
     const { lab } = machine;
     const [sender, target] = nodes.map((node) => lab.nodes.findIndex(({ name }) => name === node));

@@ -1,6 +1,6 @@
 // What the replay of a recorded path makes of a message: loss, then the queue, then the delay.
 
-import { type LabSpec, MILLISECOND, type RandomStream, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { type Draws, type LabSpec, MILLISECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { type PathSeries, type TimeSpan, oneWayOf, outagesOf } from '../history/history.js';
 import { type PackedSeries, unpackSeries } from '../history/packed.js';
 import { meanOf, serialiserOf, valueAt } from '../links/rate.js';
@@ -17,7 +17,7 @@ export interface ReplayPlace {
   readonly lab: LabSpec;
   /** The lab's own delay between two nodes, which the history replaces; 0 at other places. */
   readonly latencyNs: number;
-  readonly draws: RandomStream;
+  readonly draws: Draws;
   /** By the lab's clock, since a host's wrong one does not change its network. */
   now(): SimTime;
   /** Set in a copy of the lab that is probed: the values stay those of this moment, and nothing waits in a queue. */

@@ -1,6 +1,7 @@
 // What a rule can ask of a message: read once, the first time that a rule wants to know.
 
-import type { AnyRecord } from '@netreel/sim';
+import { drawKeyOf } from '@netreel/kernel';
+import { type AnyRecord, hashText } from '@netreel/sim';
 import { CLUSTER_PORT } from '@netreel/swarm';
 import {
   ARP, type Address, DNS_PORT, ETHERNET, ETHERTYPE, Frame, IPV4, IPV4_FRAGMENT, IPV6, NDP_TYPE, PROTOCOL, TCP, TCP_FLAG,
@@ -61,6 +62,11 @@ export class Traffic {
   get hitKind(): HitKind {
     if (this.frame !== undefined) return this.isData ? 'work' : 'keep-alive';
     return isKeepAlive(this.body) ? 'keep-alive' : 'control';
+  }
+
+  /** Its flow, for random draws. Each type of control message is one. */
+  get drawKey(): number {
+    return this.frame === undefined ? hashText(this.kind) | 0 : drawKeyOf(this.frame, this.tunnelPort);
   }
 
   /** The target address of a frame of ARP. */

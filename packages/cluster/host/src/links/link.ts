@@ -1,7 +1,7 @@
 // One direction of a link: random loss, then a policer, then a qdisc of the router's kernel, then the line.
 
-import { Bucket, type Discipline, type DropReason, type Kernel, type QueueOwner, leafQdisc } from '@netreel/kernel';
-import { type LinkSpec, type Machine, NEVER, type RandomStream, SECOND, type SimTime } from '@netreel/sim';
+import { Bucket, type Discipline, type DropReason, type Kernel, type QueueOwner, drawKeyOf, leafQdisc } from '@netreel/kernel';
+import { FlowDraws, type LinkSpec, type Machine, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { markCongestion, type Frame } from '@netreel/wire';
 import { strayNs } from '../fault/distribution.js';
 import { describeLink } from './paths.js';
@@ -46,7 +46,8 @@ export class Link implements QueueOwner {
   private readonly qdisc: Discipline;
   private readonly policer: Bucket | undefined;
   private values: LinkValues;
-  private readonly random: RandomStream;
+  private readonly losses: FlowDraws<Frame>;
+  private readonly jitter: FlowDraws<Frame>;
   private isBusy = false;
 
   constructor(
@@ -65,7 +66,8 @@ export class Link implements QueueOwner {
         depthNs: Math.floor((policer.burstBytes * SECOND) / (policer.bitsPerSecond / 8)),
       });
     this.values = valuesOf(spec, owner.traceOrigin);
-    this.random = machine.random(`link/${this.place}`);
+    this.losses = new FlowDraws(machine.random(`link-loss/${this.place}`), drawKeyOf);
+    this.jitter = new FlowDraws(machine.random(`link-jitter/${this.place}`), drawKeyOf);
   }
 
   /** Owns the frame, which is no train. */
@@ -76,7 +78,7 @@ export class Link implements QueueOwner {
     const { origin = 0, lossPpm: losses, bitsPerSecond } = this.currentValues();
     const lossPpm = valueAt(losses, now - origin);
     if (lossPpm >= PPM || (isFrozen && isStalled(bitsPerSecond, now - origin))) return this.lose(frame, 'link-outage');
-    if (lossPpm > 0 && this.random.chance(lossPpm, PPM)) return this.lose(frame, 'link-loss');
+    if (lossPpm > 0 && this.losses.select(frame, now).chance(lossPpm, PPM)) return this.lose(frame, 'link-loss');
     if (!isFrozen && this.policer?.admits(frame.length, now) === false) return this.lose(frame, 'policed');
     if (isFrozen || bitsPerSecond === undefined) return this.propagate(frame);
     if (this.isAboveThreshold()) markCongestion(frame);
@@ -125,7 +127,8 @@ export class Link implements QueueOwner {
   private propagate(frame: Frame): void {
     const { jitterNs = 0 } = this.spec;
     const { origin = 0, delayNs } = this.currentValues();
-    const deviationNs = jitterNs === 0 ? 0 : strayNs(this.random.word(), 'uniform', jitterNs);
-    this.owner.passed(frame, valueAt(delayNs, (this.owner.frozenAt ?? this.machine.now()) - origin) + deviationNs);
+    const now = this.owner.frozenAt ?? this.machine.now();
+    const deviationNs = jitterNs === 0 ? 0 : strayNs(this.jitter.select(frame, now).word(), 'uniform', jitterNs);
+    this.owner.passed(frame, valueAt(delayNs, now - origin) + deviationNs);
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Kernel } from '@netreel/kernel';
 import type { AdmittedCall, GatewayCall, GatewayFailure, GatewayPort } from '@netreel/process';
-import { type Caveat, type Machine, type OutsideService, reportCaveat, serviceNamed } from '@netreel/sim';
+import { type Caveat, FlowDraws, type Machine, type OutsideService, hashText, reportCaveat, serviceNamed } from '@netreel/sim';
 import {
   ETHERNET,
   ETHERTYPE,
@@ -20,6 +20,7 @@ import { HOST_NETNS } from '../drivers/bridge.js';
 import { made } from '../drivers/links.js';
 import type { Faults } from '../fault/faults.js';
 import type { EffectOf } from '../fault/effects/all.js';
+import type { FaultRule } from '../fault/rule.js';
 import type { HostEvent } from '../records.js';
 
 export type OutsideCallEvent = Extract<HostEvent, { type: 'OutsideCalled' | 'OutsideCallEnded' }>;
@@ -38,6 +39,7 @@ export class OutsideServices implements GatewayPort {
   private readonly unknownNames = new Set<string>();
   /** Callers whose connection has just escaped a refusal, which its first request must not risk again. */
   private readonly accepted = new Set<string>();
+  private readonly draws = new WeakMap<FaultRule, FlowDraws<GatewayCall>>();
 
   constructor(
     private readonly machine: Machine,
@@ -83,7 +85,7 @@ export class OutsideServices implements GatewayPort {
       return false;
     }
     const call = { ...NO_REQUEST, service: service.name, address, port };
-    const struck = this.strike(service.name, (failure) => failure === 'refuse');
+    const struck = this.strike(call, (failure) => failure === 'refuse');
     if (struck !== undefined) this.record(call, struck).end('reset');
     else if (this.faults.rules.size > 0) this.accepted.add(callerOf(call));
     return struck !== undefined;
@@ -96,7 +98,7 @@ export class OutsideServices implements GatewayPort {
     const wasAccepted = this.accepted.delete(callerOf(call));
     return this.record(
       call,
-      this.strike(call.service, (failure) =>
+      this.strike(call, (failure) =>
         call.method === '' ? CONNECTION_FAILURES.includes(failure) : failure !== 'refuse' || !wasAccepted,
       ),
       content,
@@ -108,15 +110,22 @@ export class OutsideServices implements GatewayPort {
   }
 
   /** The first rule that strikes a call. */
-  private strike(service: string, applies: (failure: GatewayFailure) => boolean): Strike | undefined {
+  private strike(call: GatewayCall, applies: (failure: GatewayFailure) => boolean): Strike | undefined {
     for (const rule of this.faults.rules.values()) {
       const { id, effect, chancePpm } = rule;
-      if (effect.kind !== 'outside' || !['', service].includes(effect.service) || !applies(effect.failure)) continue;
-      if (chancePpm < PPM && !this.machine.random(`fault/${id}`).chance(chancePpm, PPM)) continue;
+      if (effect.kind !== 'outside' || !['', call.service].includes(effect.service) || !applies(effect.failure)) continue;
+      if (chancePpm < PPM && !this.drawsOf(rule).select(call, this.machine.now()).chance(chancePpm, PPM)) continue;
       this.faults.struck(rule);
       return { ...effect, rule: id };
     }
     return undefined;
+  }
+
+  private drawsOf(rule: FaultRule): FlowDraws<GatewayCall> {
+    return this.draws.getOrInsertComputed(
+      rule,
+      ({ id }) => new FlowDraws(this.machine.random(`fault/${id}`), (call) => hashText(callerOf(call)) | 0),
+    );
   }
 
   private record(facts: GatewayCall, strike: Strike | undefined, content?: CallContent): AdmittedCall {

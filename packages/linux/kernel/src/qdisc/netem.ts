@@ -1,25 +1,30 @@
 // tc-netem(8): loses, duplicates, corrupts, delays and reorders frames, in the order of Linux's sch_netem.
 
-import { NEVER, SECOND, type SimTime } from '@netreel/sim';
+import { FlowDraws, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 import { Discipline } from './discipline.js';
 import { deviationOf } from './distributions.js';
+import { drawKeyOf } from './flow.js';
 import { bytesOf, framesOf, markPacket } from './packet.js';
 import { CERTAIN, type Chance, type NetemSettings } from './tables.js';
 
 type Effect = 'delay' | 'loss' | 'duplicate' | 'corrupt' | 'reorder';
 
-/** Draws from a stream of its own, keyed by its link and handle. */
+/** Draws from a stream of its own, keyed by its link, its handle and the flow. */
 export class Netem extends Discipline<NetemSettings> {
   /** By the time at which they leave, and then by their arrival. */
   private held: { readonly frame: Frame; readonly at: SimTime }[] = [];
-  private readonly random = this.owner.core.port.random(`netem/${this.owner.place}/${this.row.handle}`);
+  private readonly random = new FlowDraws<Frame>(
+    this.owner.core.port.random(`netem/${this.owner.place}/${this.row.handle}`),
+    drawKeyOf,
+  );
   private readonly lastDraws = new Map<Effect, number>();
   /** The state of the loss model, numbered as in tc-netem(8). Gilbert-Elliott's bad state is 3. */
   private lossState: 1 | 2 | 3 | 4 = 1;
   private sinceReordered = 0;
 
   protected enqueue(frame: Frame, now: SimTime): void {
+    this.random.select(frame, now);
     const isDoubled = this.happens('duplicate', this.settings.duplicate);
     const isLost = this.isLost() && !(this.settings.ecn === true && markPacket(frame));
     // A duplicate makes up for a loss.
@@ -108,7 +113,8 @@ export class Netem extends Discipline<NetemSettings> {
     const draw = this.random.below(CERTAIN);
     if (loss.model === 'gemodel') {
       const [toBad, toGood, lossIfBad, lossIfGood] = loss.probabilities;
-      if (draw < (state === 3 ? toGood! : toBad!)) this.lossState = state === 3 ? 1 : 3;
+      // A low draw means the bad state in both, so two runs that differ by one packet soon agree again.
+      this.lossState = draw < (state === 3 ? CERTAIN - toGood! : toBad!) ? 3 : 1;
       return this.random.below(CERTAIN) < (state === 3 ? lossIfBad! : lossIfGood!);
     }
     const [p13 = 0, p31 = 0, p32 = 0, p23 = 0, p14 = 0] = loss.probabilities;
