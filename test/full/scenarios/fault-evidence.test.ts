@@ -139,6 +139,11 @@ describe("a fault that meets only a swarm's own messages", () => {
   });
   const cut = (seconds: number) => ({ partition: [['host1', 'host2'], ['host3']], for: `${seconds}s` });
 
+  const withTasks = ({ steps, ...keys }: { steps: object[] }) => ({
+    ...keys,
+    steps: [{ host1: 'docker service create --mode global --name all nginx' }, ...steps],
+  });
+
   it('is not judged by a workload', async () => {
     expect((await doubtsOf(swarm(cut(2), 2))).at(-1)).toMatch(/^availability.*met only messages of the control plane/);
   });
@@ -161,8 +166,14 @@ describe("a fault that meets only a swarm's own messages", () => {
     ["it delays a command's orders", lagging({ host1: 'docker service create --mode global --name all nginx' })],
     ['a host was suspected, and a command follows it', swarm(cut(2), 2, [{ host1: 'docker node ls' }])],
     ['it aims at them', swarm({ ...cut(2), port: 7946 }, 2)],
-    ['a host has dropped out', swarm(cut(15), 15)],
+    ['a host with a task has dropped out', withTasks(swarm(cut(15), 15))],
   ])('is sound if %s', async (_, scenario) => expect(await doubtsOf(scenario)).toEqual([]));
+
+  it.each([5, 15])('is not judged by work that does not depend on the swarm, after a cut of %d s', async (seconds) => {
+    const later = [CURL, { host1: 'docker exec web true' }, PS];
+    const doubts = await doubtsOf(swarm(cut(seconds), seconds, later));
+    expect(doubts).toEqual(new Array(5).fill(like(/met only messages of the control plane/)));
+  });
 });
 
 describe('under meanwhile', () => {
@@ -221,6 +232,14 @@ it("the outage in a link's trace must fall into the work", async () => {
   });
   expect(await doubtsOf(traced(2))).toEqual([like(/^step 2: .*no work met an outage in the trace/)]);
   expect([await doubtsOf(traced(6)), await doubtsOf(traced(2, { optional: true }))]).toEqual([[], []]);
+});
+
+it('the work must cross the link whose trace has an outage', async () => {
+  const links = [{ between: ['host1', 'host3'], trace: 'late.csv' }];
+  const traced = (...steps: object[]) => doubtsOf({ hosts: 3, underlay: { links }, steps: [WEB, ...steps] });
+  const users = (from: string) => ({ workload: { ...USERS.workload, from, for: '8s' } });
+  expect(await traced(users('host2'))).toEqual([like(/^step 2: .*no work met an outage in the trace/)]);
+  expect(await traced(users('host3'))).toEqual([]);
 });
 
 it('a drill fails if a step of its scenario is skipped', async () => {

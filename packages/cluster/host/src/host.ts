@@ -353,6 +353,9 @@ export class HostNode implements Behaviour {
 
   private swarmSide(life: MachinePart): SwarmSide {
     return new SwarmSide(life, this.network, this.tables.swarm, this.calm, {
+      consultedStore: () => {
+        if (this.faults.hasBegun) life.emit({ type: 'StoreConsulted' });
+      },
       engine: () => {
         const { release } = this.profile();
         return release === OLDEST_ENGINE ? '' : release;

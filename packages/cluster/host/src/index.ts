@@ -80,6 +80,7 @@ export type { DowntimeReplay, PathReplay, Replayed } from './fault/effects/repla
 export type { Downtime, HistoryPath, NetworkHistory, PathSeries, Sampling, TimeSpan } from './history/history.js';
 export { ALWAYS_PPM } from './fault/effects/spelling.js';
 export { packedSeriesOf } from './fault/replay.js';
+export { meetsOutage, tracedOutages } from './links/traced-outages.js';
 export { mergedSpans, oneWayOf, outagesOf, stepsOf } from './history/history.js';
 export { type PackedSeries, packSeries, unpackSeries } from './history/packed.js';
 export { historyTable } from './history/table.js';

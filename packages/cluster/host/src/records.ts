@@ -83,6 +83,11 @@ export const hostEvents = defineRecords({
   FirstWorkloadBegan: { number: 3192, fields: {} },
   /** Traffic has met an outage of the replay with this id, which ends at `until`. Changes no table. */
   OutageMet: { number: 3230, fields: { rule: 'text', until: 'ns' } },
+  /** Traffic has first met an outage in the trace of this link. `isControlOnly`: it is no work. Changes no table. */
+  LinkOutageMet: { number: 3231, fields: { link: 'text', isControlOnly: 'flag' } },
+  /** This host has its answer from the store of its swarm, or has given up, after a fault has begun. Changes no
+   * table. */
+  StoreConsulted: { number: 3232, fields: {} },
   /** What the rule with this id has done on this host, such as the file and the offset that it has damaged. */
   FaultStruck: { number: 3160, fields: { rule: 'text', detail: 'text' } },
   /** The answer to LeaderAsked. `leader`: the member that this node's clients take for it, if it has such clients.

@@ -19,6 +19,7 @@ export interface SwarmReactions {
   entered(): void;
   left(): void;
   assigned(): void;
+  consultedStore(): void;
   reminded(): void;
   keysLearned(): void;
   interrupted(): void;
@@ -55,7 +56,8 @@ export class SwarmSide {
     private readonly reactions: SwarmReactions) {
     const { lab } = machine;
     const send = (target: number, message: SwarmMessage): void => this.send(target, message);
-    this.client = new StoreClientAgent({ ...timeOf(machine), send, managers: () => this.membership.managers() });
+    this.client = new StoreClientAgent({ ...timeOf(machine), send, managers: () => this.membership.managers(),
+      onSettled: reactions.consultedStore });
     const certainty = { isFaultFree: () => calm.isFaultFree(), disturb: () => calm.disturb() };
     this.control = new ControlPlane({ ...timeOf(machine), ...certainty, send,
       isFixed: (quirk) => isFixed(lab, quirk), node: machine.index, nodes: lab.nodes,

@@ -1,5 +1,6 @@
 // What each fault of a run has met. No single host knows that, since each sees only its own part.
 
+import { engineEvents } from '@netreel/engine';
 import {
   type FaultRule,
   STRUCK_SUFFIX,
@@ -11,6 +12,7 @@ import {
   targetsOf,
 } from '@netreel/host';
 import { type AnyRecord, NEVER, type SimTime, isRecord } from '@netreel/sim';
+import { swarmServiceOf } from './swarm-service.js';
 
 /** A fault's hits, as reports show them. */
 export interface FaultHits {
@@ -26,6 +28,8 @@ export interface FaultHits {
 export type TargetState = 'awaited' | 'stopped' | 'absent';
 
 export interface FaultTally extends FaultHits {
+  /** It stands for the outages in the trace of the link that `id` describes. Their hits are not counted. */
+  readonly isOfLink?: true;
   /** When it began. */
   readonly at: SimTime;
   /** Each kind of its effects. All effects on traffic are one. */
@@ -41,9 +45,9 @@ export interface FaultPart {
   readonly rules: readonly string[];
   /** NEVER without a hit. */
   readonly hitAt: SimTime;
-  /** Its first hit that can show in a command. Keep-alives count if it aims at them, or a host was suspected. */
+  /** From when on a command can show its hits. */
   readonly controlAt: SimTime;
-  /** Its first hit that can show in the work. The control plane's messages count if it aims at them, or a host left. */
+  /** From when on a workload can. */
   readonly workAt: SimTime;
 }
 
@@ -59,17 +63,23 @@ interface Fault {
   metUntil?: SimTime;
 }
 
+/** When something first met any message, more than a keep-alive, and work. */
+interface FirstHits {
+  hitAt: SimTime;
+  controlAt: SimTime;
+  workAt: SimTime;
+  endedAt: SimTime;
+}
+
+const NO_HITS: Readonly<FirstHits> = { hitAt: NEVER, controlAt: NEVER, workAt: NEVER, endedAt: NEVER };
+
 /** One rule on one node. */
-interface Count {
+interface Count extends FirstHits {
   readonly fault: Fault;
   readonly rule: FaultRule;
   /** The rule that has added this one, or else this one. */
   readonly origin: FaultRule;
   hits: number;
-  hitAt: SimTime;
-  controlAt: SimTime;
-  workAt: SimTime;
-  endedAt: SimTime;
 }
 
 export const FAULT_RECORDS = [
@@ -78,8 +88,14 @@ export const FAULT_RECORDS = [
   'FaultTargetFound',
   'FaultMet',
   'OutageMet',
+  'LinkOutageMet',
+  'StoreConsulted',
   'FirstWorkloadBegan',
   'MemberStateChanged',
+  'ContainerCreated',
+  'NetworkCreated',
+  'AgentRowWritten',
+  'WeaveRouterBegan',
 ] as const;
 
 /** The rules of one fault have the ids `FAULT` or `FAULT/PART`. */
@@ -94,7 +110,12 @@ export class FaultTallies {
   /** When gossip has suspected a member, and declared one dead. */
   private readonly suspicions: SimTime[] = [];
   private readonly deaths: SimTime[] = [];
+  /** When a host has had an answer from the swarm's store. */
+  private readonly consultations: SimTime[] = [];
+  private readonly links = new Map<string, FirstHits>();
   private firstWorkloadAt = 0;
+  /** Some container or its traffic depends on the control plane. */
+  private isControlUsed = false;
 
   see(body: AnyRecord, at: SimTime, node: number): void {
     // A lab that goes on from its journal has rules that were added before.
@@ -118,6 +139,13 @@ export class FaultTallies {
       update(body.rule, ({ fault }) => fault.foundTargets.add(body.target));
     } else if (isRecord(hostEvents, body, 'OutageMet')) {
       update(body.rule, ({ fault }) => noteOutageMet(fault, body.until));
+    } else if (isRecord(hostEvents, body, 'LinkOutageMet')) {
+      const first = this.links.getOrInsert(body.link, { ...NO_HITS, hitAt: at });
+      if (!body.isControlOnly) first.workAt = at;
+    } else if (isRecord(hostEvents, body, 'StoreConsulted')) {
+      this.consultations.push(at);
+    } else if (usesControlPlane(body)) {
+      this.isControlUsed = true;
     } else if (isRecord(hostEvents, body, 'FirstWorkloadBegan')) {
       this.firstWorkloadAt = at;
     } else if (body.type === 'MemberStateChanged' && 'state' in body) {
@@ -128,9 +156,12 @@ export class FaultTallies {
 
   /** In the order in which they began. */
   all(): FaultTally[] {
-    return [...this.faults.values()]
-      .sort((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1))
-      .map((fault) => this.tallyOf(fault));
+    const links = [...this.links].map(([id, first]): FaultTally => {
+      const parts = [{ kind: 'traffic', rules: [id], ...this.visibleFrom([first]) }];
+      return { id, isOfLink: true, hits: 0, at: this.firstWorkloadAt, parts, missedTargets: [] };
+    });
+    const faults = [...this.faults.values()].map((fault) => this.tallyOf(fault));
+    return [...faults, ...links].sort((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1));
   }
 
   private add(rule: FaultRule, at: SimTime, node: number): void {
@@ -138,16 +169,7 @@ export class FaultTallies {
     const isStruck = id.endsWith(STRUCK_SUFFIX);
     const parent = isStruck ? this.counts.get(`${node} ${id.slice(0, -STRUCK_SUFFIX.length)}`) : undefined;
     const fault = parent?.fault ?? this.faultOf(faultIdOf(id), at);
-    const count = {
-      fault,
-      rule,
-      origin: parent?.rule ?? rule,
-      hits: 0,
-      hitAt: NEVER,
-      controlAt: NEVER,
-      workAt: NEVER,
-      endedAt: NEVER,
-    };
+    const count = { fault, rule, origin: parent?.rule ?? rule, hits: 0, ...NO_HITS };
     this.counts.set(`${node} ${id}`, count);
     // The strike after a file call is the hit that its rule has counted.
     if (count.origin === rule || count.origin.effect.kind !== 'after-file-calls') fault.counts.push(count);
@@ -188,23 +210,40 @@ export class FaultTallies {
   }
 
   private partOf(kind: string, counts: readonly Count[]): FaultPart {
+    return { kind, rules: [...new Set(counts.map(({ rule }) => rule.id))].sort(), ...this.visibleFrom(counts) };
+  }
+
+  /**
+   * Harm to the control plane shows in a later answer of the swarm's store. It shows in other commands and in workloads
+   * only if containers depend on that plane.
+   */
+  private visibleFrom(counts: readonly FirstHits[]): Pick<FaultPart, 'hitAt' | 'controlAt' | 'workAt'> {
     const least = (times: readonly SimTime[]): SimTime => times.reduce((a, b) => Math.min(a, b), NEVER);
     const hitAt = least(counts.map((count) => count.hitAt));
     const endedAt = counts.reduce((latest, count) => Math.max(latest, count.endedAt), 0);
     const during = (times: readonly SimTime[]): SimTime[] => times.filter((at) => hitAt <= at && at <= endedAt);
-    const workAt = least([...counts.map((count) => count.workAt), ...during(this.deaths)]);
-    const controlAt = least([workAt, ...counts.map((count) => count.controlAt), ...during(this.suspicions)]);
-    const rules = [...new Set(counts.map(({ rule }) => rule.id))].sort();
-    return { kind, rules, hitAt, controlAt, workAt };
+    const deathAt = least(during(this.deaths));
+    const harmedAt = least([deathAt, ...counts.map((count) => count.controlAt), ...during(this.suspicions)]);
+    const shownAt = this.isControlUsed ? harmedAt : least(this.consultations.filter((at) => at >= harmedAt));
+    const workAt = least([...counts.map((count) => count.workAt), this.isControlUsed ? deathAt : NEVER]);
+    return { hitAt, controlAt: Math.min(workAt, shownAt), workAt };
   }
 }
 
-export const hitsOf = ({ id, hits, isLowerBound, isControlOnly }: FaultHits): FaultHits => ({
-  id,
-  hits,
-  ...(isLowerBound && { isLowerBound }),
-  ...(isControlOnly && { isControlOnly }),
-});
+/** The key `faults` of a run's summary. */
+export function summariseFaults(tallies: readonly FaultTally[]): { readonly faults?: readonly FaultHits[] } {
+  const faults = tallies.flatMap(({ id, hits, isLowerBound, isControlOnly, isOfLink }) =>
+    isOfLink ? [] : { id, hits, ...(isLowerBound && { isLowerBound }), ...(isControlOnly && { isControlOnly }) },
+  );
+  return faults.length > 0 ? { faults } : {};
+}
+
+/** A task, a network that spans hosts, or an agent of a network plugin. */
+function usesControlPlane(body: AnyRecord): boolean {
+  if (isRecord(engineEvents, body, 'ContainerCreated')) return swarmServiceOf(body.spec) !== undefined;
+  if (isRecord(engineEvents, body, 'NetworkCreated')) return body.scope !== 'local' && !body.ingress;
+  return body.type === 'AgentRowWritten' || body.type === 'WeaveRouterBegan';
+}
 
 /** A replay's downtimes belong to the same history as its paths. */
 const kindOfPart = (rule: FaultRule): string =>

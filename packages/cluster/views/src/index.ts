@@ -21,9 +21,8 @@ export { CaveatCollector, caveatGroup, describeCaveat, mergeCaveats, standInsOf 
 export { summariseCaveats, withLowLevelNamed } from './caveat-summary.js';
 export type { CaveatGroup, GroupDoubt } from './caveats.js';
 export { CHECK_MARKS, conclusionOf, hasPassed, stateOf, verdictOfChecks } from './check-state.js';
-export { type FaultHits, type FaultPart, type FaultTally, faultIdOf, hitsOf } from './fault-tally.js';
+export { type FaultHits, type FaultPart, type FaultTally, faultIdOf, summariseFaults } from './fault-tally.js';
 export { MISSES, describeMissedOutage } from './missed-faults.js';
-export { firstUnmetOutage } from './measure/missed-outages.js';
 export type { CheckState, Conclusion } from './check-state.js';
 export { tableDifferences } from './table-differences.js';
 export { Judge } from './judge.js';

@@ -19,7 +19,7 @@ import {
 } from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
-import { type UndecidedCheck, hitsOf, summariseCaveats, verdictOfChecks } from '@netreel/views';
+import { type UndecidedCheck, summariseCaveats, summariseFaults, verdictOfChecks } from '@netreel/views';
 import { warn } from './options.js';
 
 /** Recordings without a failure that a process leaves. */
@@ -110,7 +110,7 @@ export class Recording {
       history,
       checks,
       caveats,
-      ...(faults.length > 0 && { faults: faults.map(hitsOf) }),
+      ...summariseFaults(faults),
     };
     await this.journal.finish(run, outcome as never);
     await this.journal.close();

@@ -1,7 +1,7 @@
 // The faults of one node: takes orders, lets rules go when their time is over, and says what becomes of a message.
 
 import { type AnyRecord, type Draws, FlowDraws, MILLISECOND, type Machine, NEVER, type SimTime,
-  assert } from '@netreel/sim';
+  assert, hasTrace } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 import { SideEffectRecorder } from '../side-effects/recorder.js';
 import { type Fate, type Strike, strikeOf, unharmed } from './fate.js';
@@ -66,7 +66,9 @@ export class Faults {
   own: MachineFaults | undefined = undefined;
   /** Set in a frozen copy of a lab: rules no longer end or change with the time. */
   frozenAt: SimTime | undefined = undefined;
-  /** In such a copy: the ids of the rules that its probes have met. */
+  /** Set once a rule has come, and in a lab whose links have traces. */
+  hasBegun: boolean;
+  /** In a frozen copy: the ids of the rules and links that its probes have met. */
   readonly probedRules = new Set<string>();
   /** Like the rules, it outlasts a loss of power. */
   readonly sideEffects: SideEffectRecorder;
@@ -74,6 +76,7 @@ export class Faults {
   constructor(private readonly machine: Machine, readonly rules: FaultRules,
     private readonly networks: () => Iterable<KnownNetwork> = () => []) {
     this.sideEffects = new SideEffectRecorder(machine);
+    this.hasBegun = machine.lab.underlay.links?.some(hasTrace) ?? false;
   }
 
   /** For onlookers alone: a rule changed bytes of a frame. */
@@ -115,7 +118,7 @@ export class Faults {
   }
 
   /** A request of ARP is broadcast, and so takes paths that no work takes. */
-  private asksForThirdNode(traffic: Traffic, receiver: string | undefined): boolean {
+  asksForThirdNode(traffic: Traffic, receiver: string | undefined): boolean {
     const asked = receiver === undefined ? undefined : traffic.askedAddress;
     return asked !== undefined && this.machine.lab.nodes.some(({ name, address }) => address === asked
       && name !== receiver);
@@ -174,6 +177,7 @@ export class Faults {
   add(rule: FaultRule): void {
     const { machine } = this;
     if (this.rules.has(rule.id)) this.remove(rule.id);
+    this.hasBegun = true;
     machine.emit({ type: 'FaultAdded', rule } as unknown as AnyRecord);
     this.onChanged();
     this.paths.clear();

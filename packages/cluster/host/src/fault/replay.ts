@@ -9,7 +9,7 @@ import { ALWAYS_PPM } from './effects/spelling.js';
 import { type Fate, type Strike, bottleneck } from './fate.js';
 
 /** Frames that lie closer together belong to work that went on in between. */
-const WORK_GAP_NS = 10 * SECOND;
+export const WORK_GAP_NS = 10 * SECOND;
 /** A lab that is slower than its history by less is not worth a warning. */
 const NOTICEABLE_NS = MILLISECOND;
 

@@ -1,11 +1,20 @@
 // One direction of a link: random loss, then a policer, then a qdisc of the router's kernel, then the line.
 
-import { Bucket, type Discipline, type DropReason, type Kernel, type QueueOwner, drawKeyOf, leafQdisc } from '@netreel/kernel';
+import {
+  Bucket,
+  type Discipline,
+  type DropReason,
+  type Kernel,
+  type QueueOwner,
+  drawKeyOf,
+  leafQdisc,
+} from '@netreel/kernel';
 import { FlowDraws, type LinkSpec, type Machine, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { markCongestion, type Frame } from '@netreel/wire';
 import { strayNs } from '../fault/distribution.js';
 import { describeLink } from './paths.js';
 import { type Serialiser, isStalled, meanOf, serialiserOf, valueAt } from './rate.js';
+import { OutageWatch, type TracedOutages, tracedOutages } from './traced-outages.js';
 
 const PPM = 1_000_000;
 
@@ -18,6 +27,12 @@ export interface LinkOwner {
   passed(frame: Frame, delayNs: number): void;
   lost(frame: Frame, reason: DropReason, link: string): void;
   backlogChanged(frame: Frame, change: 1 | -1): void;
+}
+
+export interface WatchedOutages {
+  readonly traced: TracedOutages;
+  readonly control: OutageWatch;
+  readonly work: OutageWatch;
 }
 
 /** The times of the series count from `origin`. */
@@ -43,6 +58,7 @@ function valuesOf({ bitsPerSecond: rate, delayNs, lossPpm }: LinkSpec, origin: S
 
 export class Link implements QueueOwner {
   readonly place: string;
+  readonly outages: WatchedOutages | undefined;
   private readonly qdisc: Discipline;
   private readonly policer: Bucket | undefined;
   private values: LinkValues;
@@ -57,6 +73,8 @@ export class Link implements QueueOwner {
     private readonly owner: LinkOwner,
   ) {
     this.place = describeLink(spec);
+    const traced = tracedOutages(spec);
+    this.outages = traced && { traced, control: new OutageWatch(traced), work: new OutageWatch(traced) };
     this.qdisc = leafQdisc(this, spec.queue);
     const { policer } = spec;
     this.policer =

@@ -3,14 +3,16 @@
 // each queue after the delay of the link before.
 
 import { type DropReason, HOST_NETNS, type Kernel } from '@netreel/kernel';
-import { type LinkSpec, type Machine, type MeshLink, type SimTime, isMeshLink, isSwitch } from '@netreel/sim';
+import { type LinkSpec, type Machine, type MeshLink, type SimTime, isMeshLink, isSwitch, recordOf } from '@netreel/sim';
 import { type Frame, splitTrain } from '@netreel/wire';
 import type { Fate } from '../fault/fate.js';
 import type { Faults } from '../fault/faults.js';
 import { Traffic } from '../fault/traffic.js';
 import type { NodeMeter } from '../meter/meter.js';
+import { hostEvents } from '../records.js';
 import { Routes, isOnLink } from './link-faults.js';
-import { Link, type LinkOwner } from './link.js';
+import { Link, type LinkOwner, type WatchedOutages } from './link.js';
+import { meetsOutage } from './traced-outages.js';
 
 /** The place of the links' drops, as if it were a device of the router. */
 export const LINKS_DEVICE = 'underlay.links';
@@ -168,7 +170,24 @@ export class Links implements LinkOwner {
     let link = this.links.get(spec);
     if (link === undefined) this.links.set(spec, (link = new Link(spec, this.machine, this.kernel, this)));
     frame.linkState = progress;
+    if (link.outages !== undefined) this.watchOutages(link, link.outages, frame);
     link.put(frame);
+  }
+
+  /** Records the first outage that the control plane meets, and the first that work meets. */
+  private watchOutages({ place }: Link, { traced, control, work }: WatchedOutages, frame: Frame): void {
+    const { traceOrigin, frozenAt, faults, machine } = this;
+    if (traceOrigin === undefined || (work.isMet && frozenAt === undefined)) return;
+    const traffic = new Traffic({ type: 'FrameCrossed' }, frame);
+    const { deliveries } = progressOf(frame);
+    if (deliveries.every(({ target }) => faults.asksForThirdNode(traffic, machine.lab.nodes[target]!.name))) return;
+    const playedNs = (frozenAt ?? machine.now()) - traceOrigin;
+    const watch = traffic.isData ? work : control;
+    if (frozenAt !== undefined) {
+      if (traffic.isData && meetsOutage(traced, playedNs, playedNs + 1)) faults.probedRules.add(place);
+    } else if (!watch.isMet && watch.see(playedNs)) {
+      machine.emit(recordOf(hostEvents, { type: 'LinkOutageMet', link: place, isControlOnly: !traffic.isData }));
+    }
   }
 
   private countDrop(frame: Frame, progress: Progress): void {

@@ -2,7 +2,15 @@
 
 import type { Kernel } from '@netreel/kernel';
 import type { AdmittedCall, GatewayCall, GatewayFailure, GatewayPort } from '@netreel/process';
-import { type Caveat, FlowDraws, type Machine, type OutsideService, hashText, reportCaveat, serviceNamed } from '@netreel/sim';
+import {
+  type Caveat,
+  FlowDraws,
+  type Machine,
+  type OutsideService,
+  hashText,
+  reportCaveat,
+  serviceNamed,
+} from '@netreel/sim';
 import {
   ETHERNET,
   ETHERTYPE,
@@ -113,7 +121,8 @@ export class OutsideServices implements GatewayPort {
   private strike(call: GatewayCall, applies: (failure: GatewayFailure) => boolean): Strike | undefined {
     for (const rule of this.faults.rules.values()) {
       const { id, effect, chancePpm } = rule;
-      if (effect.kind !== 'outside' || !['', call.service].includes(effect.service) || !applies(effect.failure)) continue;
+      if (effect.kind !== 'outside' || !['', call.service].includes(effect.service) || !applies(effect.failure))
+        continue;
       if (chancePpm < PPM && !this.drawsOf(rule).select(call, this.machine.now()).chance(chancePpm, PPM)) continue;
       this.faults.struck(rule);
       return { ...effect, rule: id };

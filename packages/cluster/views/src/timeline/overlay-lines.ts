@@ -72,6 +72,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   FaultMet: ({ rule, hits }) => `fault ${String(rule)} has hit number ${String(hits || 1)}`,
   ProgramSkipped: ({ program, container }) => `the stand-in of ${String(container)} did not run ${String(program)}`,
   OutageMet: ({ rule }) => `traffic meets an outage of fault ${String(rule)}`,
+  LinkOutageMet: ({ link }) => `traffic meets an outage of ${String(link)}`,
+  StoreConsulted: () => "a call of the swarm's store has ended",
   FaultStruck: ({ rule, detail }) => `fault ${String(rule)} ${String(detail)}`,
   LeaderAsked: ({ fault, group }) => `fault ${String(fault)} asks for the leader of ${String(group)}`,
   LeaderReported: ({ fault, group, leader, members }) => `fault ${String(fault)}: ${leader === ''

@@ -27,6 +27,8 @@ export interface StoreClientHost {
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
   send(target: number, message: StoreAsked): void;
+  /** A call has its answer, or has timed out. */
+  onSettled?(): void;
 }
 
 interface Waiting {
@@ -96,12 +98,14 @@ export class StoreClientAgent {
   private *conversation(operation: string, body: Json, only: number | undefined): Operation<StoreAnswer<Json>> {
     const request = ++this.lastRequest;
     try {
-      return yield* suspended<StoreAnswer<Json>>((resume) => {
+      const answer = yield* suspended<StoreAnswer<Json>>((resume) => {
         const waiting: Waiting = { message: { type: 'StoreAsked', request, operation, body }, only, resume, resends: 0,
           redirects: 0, timer: 0 };
         this.waiting.set(request, waiting);
         this.transmit(waiting);
       });
+      this.host.onSettled?.();
+      return answer;
     } finally {
       // Reached early when the operation is abandoned: then nothing waits any more.
       this.settle(request);

@@ -1,7 +1,7 @@
 // Every written fault needs evidence of its own: it began, and it met work that a check judges.
 
-import { describeFault, describeLink } from '@netreel/host';
-import { NEVER, type SimTime, formatTime } from '@netreel/sim';
+import { describeFault, describeLink, meetsOutage, tracedOutages } from '@netreel/host';
+import { type LinkSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import {
   CRASH_CHECK,
   type Check,
@@ -12,7 +12,6 @@ import {
   type Subject,
   describeMissedOutage,
   faultIdOf,
-  firstUnmetOutage,
   stepIdOf,
 } from '@netreel/views';
 import { type FaultStep, type Scenario, type StepResult, hasDrawnSteps, isWorkload } from '@netreel/world';
@@ -71,6 +70,7 @@ export function unprovenFaults(checks: readonly Check[], run: FaultedRun): Unpro
   const probed = new Set(
     [...checks, test ?? {}].flatMap(({ probedRules = [] }: Pick<Check, 'probedRules'>) => probedRules),
   );
+  const isProbed = ({ rules }: FaultPart): boolean => rules.some((id) => probed.has(id));
   // A failure may have ended the run before its later checks.
   const isOver = test?.now === undefined && !checks.some(({ state }) => state === 'failed');
   const judged = isOver ? judgedBy(checks, run) : { labUntil: NEVER, commandsUntil: NEVER, workUntil: NEVER };
@@ -79,7 +79,6 @@ export function unprovenFaults(checks: readonly Check[], run: FaultedRun): Unpro
     if (step.kind !== 'fault' || step.isOptional || step.isDrawn) return [];
     if (drawnAt < NEVER && drawnAt <= endOfFault(result, results)) return [];
     if (endOfEffect(result, results) > (test?.now ?? NEVER)) return [];
-    const isProbed = ({ rules }: FaultPart): boolean => rules.some((id) => probed.has(id));
     const tally = faults.find(({ id, at: began }) => began === at && id === faultIdOf(step.rules[0]?.id ?? ''));
     const doubt = lackOfHits(step, tally, isProbed);
     const named = { subject: subjectOf(result), id: tally?.id };
@@ -87,7 +86,8 @@ export function unprovenFaults(checks: readonly Check[], run: FaultedRun): Unpro
     const unjudged = tally!.parts.find((part) => !isProbed(part) && !isSeen(part, judged));
     return unjudged ? [{ ...named, ...lackOfCheck(nameOfPart(step, unjudged), unjudged, judged) }] : [];
   });
-  return isOver && !hasDrawnSteps(run.scenario) ? [...begun, ...neverBegun(run), ...unmetTraces(run, judged)] : begun;
+  if (!isOver || hasDrawnSteps(run.scenario)) return begun;
+  return [...begun, ...neverBegun(run), ...unmetTraces(run, judged, probed)];
 }
 
 const subjectOf = (result: Pick<StepResult, 'step' | 'index' | 'fork'>): Subject => ({
@@ -190,24 +190,33 @@ function neverBegun({ scenario: { steps, meanwhile = [] }, results }: FaultedRun
   });
 }
 
-/** The outages in the trace of a link are faults too. Both directions of a link are named once. */
-function unmetTraces({ scenario, results }: FaultedRun, { labUntil }: Judged): UnprovenFault[] {
+/** The outages in the trace of a link are faults too. Traffic in one direction proves both, which are named once. */
+function unmetTraces(run: FaultedRun, judged: Judged, probed: ReadonlySet<string>): UnprovenFault[] {
+  const { scenario, results, faults = [] } = run;
   const { links = [] } = scenario.lab.underlay;
   const judging = results.filter((result) => isJudged(result, scenario));
   const workloads = judging.filter(({ step }) => isWorkload(step));
   const at = workloads.length > 0 ? Math.min(...workloads.map(({ startedAt }) => startedAt)) : 0;
   const endsAt = results.reduce((last, { endedAt }) => Math.max(last, endedAt), 0);
-  const spans = (labUntil === NEVER ? [{ startedAt: at, endedAt: endsAt }] : judging)
+  const spans = (judged.labUntil === NEVER ? [{ startedAt: at, endedAt: endsAt }] : judging)
     .filter(({ endedAt }) => endedAt >= at)
     .map(({ startedAt, endedAt }) => ({ from: Math.max(0, startedAt - at), until: endedAt - at + 1 }));
-  const unmet = links.flatMap((link) => {
-    const firstNs = link.isTraceOptional ? undefined : firstUnmetOutage(link, spans);
-    return firstNs === undefined ? [] : [{ link, firstNs }];
-  });
-  return [...Map.groupBy(unmet, ({ firstNs }) => firstNs)].map(([firstNs, [first]]) => {
-    const rule = `the trace of ${describeLink(first!.link)}`;
+  const seen = faults.flatMap(({ id, isOfLink, parts }) => (isOfLink && isSeen(parts[0]!, judged) ? id : []));
+  const crossed = probed.union(new Set(seen));
+  const traced = links.filter((link) => !link.isTraceOptional && tracedOutages(link) !== undefined);
+  return [...Map.groupBy(traced, endsOf).values()].flatMap((directions): UnprovenFault[] => {
+    const isInWork = (link: LinkSpec): boolean =>
+      spans.some(({ from, until }) => meetsOutage(tracedOutages(link)!, from, until));
+    const untimely = directions.find((link) => !isInWork(link));
+    if (untimely === undefined && directions.some((link) => crossed.has(describeLink(link)))) return [];
+    const link = untimely ?? directions[0]!;
+    const rule = `the trace of ${describeLink(link)}`;
+    const firstNs = tracedOutages(link)!.outages[0]!.fromNs;
     const reason = `no work met an outage in ${rule}, whose first is at ${formatTime(firstNs)}`;
-    const remedy = 'let the work last until an outage; if it need not, give the link optional: true';
-    return { subject: { kind: 'run', rule }, at, doubt: { reason, remedy } };
+    const advice = untimely ? 'let the work last until an outage' : 'send the work over this link';
+    const remedy = `${advice}; if it need not, give the link optional: true`;
+    return [{ subject: { kind: 'run', rule }, at, doubt: { reason, remedy } }];
   });
 }
+
+const endsOf = ({ from, to }: LinkSpec): string => [from?.name ?? '', to?.name ?? ''].sort().join();

@@ -2,7 +2,7 @@
 
 import { LiveLoop, type Pace, wallClock } from '@netreel/runtime';
 import { type LabSpec, MICROSECOND } from '@netreel/sim';
-import { hitsOf } from '@netreel/views';
+import { summariseFaults } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
 import type { Outside } from '@netreel/outside';
 import type { LabPast } from '../fork/lab-past.js';
@@ -120,7 +120,7 @@ export class LiveSession {
       history,
       checks: [],
       caveats,
-      ...(faults.length > 0 && { faults: faults.map(hitsOf) }),
+      ...summariseFaults(faults),
       ...(realBytes === 0 ? {} : { realBytes }),
     };
   }

@@ -7,7 +7,7 @@ import {
   type FreeWork,
   FreeWorkLog,
   Measuring,
-  hitsOf,
+  summariseFaults,
   verdictOfChecks,
   withLowLevelNamed,
 } from '@netreel/views';
@@ -241,6 +241,6 @@ function outcomeOf(
     ...((manifest.lab as Pick<Outcome, 'computing'>).computing && { computing: 'measured' }),
     ...figures,
     ...(caveats.length === 0 ? {} : { caveats }),
-    ...(lived.faults.length > 0 && { faults: lived.faults.map(hitsOf) }),
+    ...summariseFaults(lived.faults),
   };
 }
