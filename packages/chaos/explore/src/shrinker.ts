@@ -19,16 +19,13 @@ import {
   withFewerTurns,
   withTimelines,
 } from '@netreel/schedules';
-import { type Failure, isOfSteps } from '@netreel/trials';
+import { type Failure, OTHER_SEEDS, SEED_STEP, isOfSteps } from '@netreel/trials';
 import { withShortestWindow } from './history/shortest.js';
 import { isExcerpt } from './history/windows.js';
 import type { ScheduleRunner } from './schedule-runner.js';
 
 /** The most runs spent on one failure. */
 export const SHRINK_RUNS_MAX = 600;
-/** Switching a bug on or off also changes timing. This many other seeds tell that from a cause. */
-const OTHER_SEEDS = 4;
-const SEED_STEP = 1_000_003;
 /** The most moments at which a fault is aimed again. */
 const AIMS_MAX = 4;
 

@@ -1,3 +1,5 @@
+export { OTHER_SEEDS, type Proof, SEED_STEP } from './cause/experiment.js';
+export { type ProofOptions, proveCauses } from './cause/prove.js';
 export { Deadline } from './deadline.js';
 export { type FaultSpan, faultSpanOf, longestWait } from './fault-span.js';
 export type { Job, Report } from './job.js';

@@ -10,8 +10,8 @@ import { CaveatCollector, type CaveatGroup, type Check, FreeWorkLog, Judge, type
   withoutNumbers } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, hasDrawnSteps, isAnswerEvent, isWorkload, sideBySide } from '@netreel/world';
-import { NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, questionsOf, takeMeasures,
-  workloadCaveats } from '@netreel/lab';
+import { type JudgedRun, NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, questionsOf,
+  takeMeasures, workloadCaveats } from '@netreel/lab';
 import type { Failure } from './failure.js';
 import { stepTimesOf } from './fault-span.js';
 import type { Branch, Job } from './job.js';
@@ -219,9 +219,19 @@ export class TrialRun {
       ...(options.inventory && stepTimesOf(results.filter(({ index }) => index < scenario.steps.length))) };
   }
 
+  /** Runs to the end without probes, and returns what `evaluate` needs. Undefined once `isStopped`. */
+  observeToEnd(isStopped: () => boolean): JudgedRun | undefined {
+    while (!isStopped()) {
+      this.judgeIfSettling(this.nextAt());
+      const ending = this.advance();
+      if (ending !== undefined) return this.judgedRun(ending);
+    }
+    return undefined;
+  }
+
   private judgeToEnd({ until, drill, phases: given, limitMs = Infinity }: TrialOptions, startedMs: number):
   TrialResult {
-    const { scenario, operator, world, judge } = this;
+    const { scenario, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
     try {
@@ -234,8 +244,7 @@ export class TrialRun {
           phases);
         }
         // A drill and a series watch the recovery for as long as they last.
-        const settlesFrom = drill ?? phases ?? this.beforeSettling ? NEVER : operator.settlesFrom();
-        if (settlesFrom < next) this.beforeSettling = this.judgeAt(settlesFrom);
+        if ((drill ?? phases) === undefined) this.judgeIfSettling(next);
         ending = this.advance(phases?.begun);
         if (until === undefined || this.beforeSettling !== undefined) continue;
         if (judge.violations().some((each) => isSame(until, each))) break;
@@ -245,22 +254,34 @@ export class TrialRun {
       const cause = { id: 'exception', signature: withoutNumbers(error.message.split(':')[0]!) } as const;
       return this.aborted({ subject: SIMULATOR, cause, detail: error.message }, phases);
     }
-    operator.abandon(world.until);
-    kept.world = world;
-    const isDisturbed = (drill ?? phases) !== undefined || hasDrawnSteps(scenario);
-    const { results, isCutShort } = operator;
-    const ended = { caveats: this.caveats.groups(), isDisturbed, isCutShort };
-    if (phases === undefined) {
-      const ofLab = (isCutShort ? undefined : this.beforeSettling) ?? this.judgeAt(world.until);
-      const measured = this.measuring && takeMeasures(this.measuring, scenario, results, world.until);
-      return verdictOf(scenario, { ...ended, results, ending: ending ?? 'done', faults: this.caveats.faults(), ofLab,
-        measured, names: this.names, reachAt: (at, filter) => this.reachAt(at, filter) }, world.until);
-    }
+    if (phases === undefined) return verdictOf(scenario, this.judgedRun(ending, drill !== undefined), world.until);
+    const ended = this.stop(true);
     if (ending !== undefined) phases.isOver(world.until);
     const { begun: schedules, hasRecovered } = phases;
     const stepless = { ...scenario, steps: [], meanwhile: [] };
     return { ...verdictOf(stepless, { ...ended, results: [], ofLab: this.judgeAt(world.until) }, world.until),
       series: { schedules, hasRecovered } };
+  }
+
+  private judgeIfSettling(next: SimTime): void {
+    const settlesFrom = this.beforeSettling ? NEVER : this.operator.settlesFrom();
+    if (settlesFrom < next) this.beforeSettling = this.judgeAt(settlesFrom);
+  }
+
+  private judgedRun(ending: Ending = 'done', isOfDrill = false): JudgedRun {
+    const { scenario, operator: { results }, world: { until } } = this;
+    const ended = this.stop(isOfDrill || hasDrawnSteps(scenario));
+    const ofLab = (ended.isCutShort ? undefined : this.beforeSettling) ?? this.judgeAt(until);
+    const measured = this.measuring && takeMeasures(this.measuring, scenario, results, until);
+    return { ...ended, results, ending, faults: this.caveats.faults(), ofLab, measured, names: this.names,
+      reachAt: (at, filter) => this.reachAt(at, filter) };
+  }
+
+  private stop(isDisturbed: boolean): Required<Pick<JudgedRun, 'caveats' | 'isDisturbed' | 'isCutShort'>> {
+    const { operator, world } = this;
+    operator.abandon(world.until);
+    kept.world = world;
+    return { caveats: this.caveats.groups(), isDisturbed, isCutShort: operator.isCutShort };
   }
 
   private judgeAt(endsAt: SimTime): readonly Check[] {

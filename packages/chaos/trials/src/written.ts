@@ -1,10 +1,11 @@
 // A scenario file in the form that searches and drills modify, and the writer of the resulting files.
 
-import { type Json, type LabSpec, type QuirkName, hostProfile, isFixed, quirkNames } from '@netreel/sim';
+import type { Json, LabSpec, QuirkName } from '@netreel/sim';
 import type { Trial, WrittenStep } from '@netreel/schedules';
 import { wrapWords } from '@netreel/text';
 import { Document, isCollection, isSeq, visit } from 'yaml';
 import { hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
+import { bugsOf } from './cause/variant.js';
 
 type File = { readonly [key: string]: Json };
 
@@ -30,8 +31,7 @@ export class WrittenScenario {
     this.file = file;
     this.seed = lab.seed;
     this.name = source.file;
-    this.bugs = quirkNames.filter((name) =>
-      lab.nodes.some(({ kind }, node) => kind === 'host' && !isFixed(lab, name, hostProfile(lab, node))));
+    this.bugs = bugsOf(lab);
     this.files = Object.fromEntries(source.included);
   }
 

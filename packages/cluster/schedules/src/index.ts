@@ -35,3 +35,4 @@ export { type Mix, drawVariations } from './variations.js';
 export { timeText, writtenSchedule, writtenStep } from './written.js';
 export { drawShape } from './shape.js';
 export { laterBudget, overAtOf } from './times.js';
+export { shortestSpan } from './shortest-span.js';

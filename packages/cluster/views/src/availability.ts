@@ -68,5 +68,14 @@ export function complaintAboutLoad(whole: LoadRecord, { atLeastPpm, mostNs }: Av
     detail: `${complaints.join('; ')}; worst in the second from ${formatTime(worst.at)}: ${how}` };
 }
 
+/** The figures that the demand bounds, such as `100%, p99 12ms`; undefined without a request. */
+export function figureOfLoad(whole: LoadRecord, { mostNs }: AvailabilityDemand,
+  { from, until }: { readonly from: SimTime; readonly until: SimTime }): string | undefined {
+  const { sent, answeredPpm, latencyUs } = summarise(loadWithin(whole, from, until));
+  const latencies = (Object.keys(mostNs) as Percentile[])
+    .flatMap((name) => (latencyUs ? `${name} ${writeDuration(latencyUs[name] * 1000)}` : []));
+  return sent === 0 ? undefined : [writeShare(answeredPpm), ...latencies].join(', ');
+}
+
 /** The reason that a workload's record gives for a request without an answer. */
 export const TIMED_OUT_REASON = LATE;

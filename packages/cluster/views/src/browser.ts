@@ -7,3 +7,4 @@ export { writeQuantity } from './measure/quantity.js';
 export { faultsAt, faultsOfFailure } from './faults-at.js';
 export { factDifferences, mapFacts } from './map/map-facts.js';
 export { detailLines, effectText } from './outage-words.js';
+export { causeRows, neededFaults } from './proved-cause.js';

@@ -9,7 +9,7 @@ export { type Cause, type CauseId, type Complaint, type StartFailure, complain, 
   troubleOf } from './check-cause.js';
 export type { Mechanism, MechanismKind } from './mechanism.js';
 export { withoutNumbers } from './signature.js';
-export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredShare, readableLoad }
+export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, figureOfLoad, readLoad, answeredShare, readableLoad }
   from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { CRASH_CHECK } from './checks/crashes.js';
@@ -88,3 +88,5 @@ export { type FactDifference, type StateFact, factDifferences, mapFacts } from '
 export { detailLines, effectText, isPredicted, lengthText } from './outage-words.js';
 export { TerminalLines } from './timeline/terminal-lines.js';
 export type { TerminalState } from './timeline/terminal-lines.js';
+export { type CauseRow, type ExplainedCheck, type ProvedCause, type Repeated, type Suspect, causeLines, causeRows,
+  neededFaults } from './proved-cause.js';

@@ -2,7 +2,7 @@
 
 import { writeDuration } from '@netreel/sim';
 import type { Anomaly, Doubt, Evidence } from '@netreel/checkers';
-import type { CaveatGroup, FaultHits, Figures, StartFailure } from '@netreel/views';
+import type { CaveatGroup, FaultHits, Figures, ProvedCause, StartFailure } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 /** `unfinished`: not every step ended. The others are the keys of a scenario that ask for a check. */
@@ -27,6 +27,8 @@ export interface CheckOutcome {
   readonly at?: number;
   /** What led there, the last first: `NODE/SEQUENCE what happened`. */
   readonly because?: readonly string[];
+  /** What it needs to fail, if repetitions of the run have shown that. */
+  readonly cause?: ProvedCause;
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
   /** For the availability of a test service: too many of its runs have failed. */
@@ -55,6 +57,8 @@ export interface Outcome extends Figures {
   readonly faults?: readonly FaultHits[];
   /** With measured computing, the seed alone does not repeat the run. */
   readonly computing?: 'measured';
+  /** The command that finds the causes which the budget has left open. It is not stored. */
+  readonly why?: string;
   /** What real programs sent into a live lab; absent for nothing. */
   readonly realBytes?: number;
 }

@@ -50,7 +50,7 @@ export function isInOutage(effect: PathReplay, lab: LabSpec, at: SimTime): boole
 }
 
 export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
-  const { beganAt = 0, lengthNs } = effect;
+  const { beganAt = 0, lengthNs, onlyWithin } = effect;
   const { delayNs, lossPpm, bitsPerSecond: rate, outages } = oneWayIn(packedSeriesOf(effect, place.lab));
   const serialise = rate && serialiserOf(rate);
   const queue =
@@ -61,6 +61,7 @@ export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
   return (traffic, fate) => {
     const [now, frozenAt] = [place.now(), place.frozenAt()];
     const playedNs = Math.min((frozenAt ?? now) - beganAt, lengthNs - 1);
+    if (onlyWithin && (playedNs < onlyWithin.fromNs || playedNs >= onlyWithin.untilNs)) return;
     if (frozenAt === undefined) watch(traffic, playedNs);
     const ppm = effect.isInOutage ? ALWAYS_PPM : valueAt(lossPpm, playedNs);
     if (ppm > 0 && place.draws.chance(ppm, ALWAYS_PPM)) return place.lose(fate);

@@ -2,7 +2,7 @@
 
 import { type SimTime, type Ticket, assert, reportCaveat, writeDuration } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import type { Downtime } from '../../history/history.js';
+import type { Downtime, TimeSpan } from '../../history/history.js';
 import { type PackedSeries, unpackSeries } from '../../history/packed.js';
 import { historyTable } from '../../history/table.js';
 import { STRUCK_SUFFIX } from '../../records.js';
@@ -31,6 +31,8 @@ export interface PathReplay extends Replayed {
   readonly caveats: readonly string[];
   /** Set on the way back of a round trip, which the written fault implies. */
   readonly isReturn?: true;
+  /** Set in a repetition that looks for the harmful part: outside it, the path is undisturbed. */
+  readonly onlyWithin?: TimeSpan;
   /** Set by the node that adds the rule. */
   readonly beganAt?: SimTime;
   /** Set in a copy of the lab that was frozen during an outage. */
