@@ -152,7 +152,7 @@ describe('a fault rule', () => {
     const bursts = new Sender(rule('bursts', { kind: 'burst-loss', beginPpm: 10_000, endPpm: 90_000, goodLossPpm: 0,
       badLossPpm: 1_000_000 }));
     const runs = [even, bursts].map((sender) => {
-      const lost = Array.from({ length: 20_000 }, () => sender.send()!.lostTo !== '');
+      const lost = Array.from({ length: 100_000 }, () => sender.send()!.lostTo !== '');
       const ends = lost.filter((each, place) => each && !lost[place + 1]).length;
       const all = lost.filter(Boolean).length;
       return { share: all / lost.length, length: all / ends };
