@@ -1,6 +1,7 @@
 // A swarm at one moment, as its best informed manager knows it.
 
-import { STACK_SERVICE_LABEL, isFrom } from '@netreel/host';
+import { STACK_SERVICE_LABEL } from '@netreel/host';
+import { leaderOf, managersOf } from '@netreel/reach';
 import {
   type Placement,
   type RestartRule,
@@ -50,15 +51,6 @@ export interface SwarmService {
   readonly pendingReason: string;
 }
 
-type FoldedHost = ReturnType<LabFold['hosts']>[number];
-
-/** The tables of a host without power are those of its last moment. */
-export const hasPower = ({ name, tables }: FoldedHost): boolean =>
-  ![...tables.faults.values()].some((rule) => rule.effect.kind === 'power-loss' && isFrom(rule, name));
-
-const managersOf = (fold: LabFold): FoldedHost[] =>
-  fold.hosts().filter(({ tables }) => tables.swarm.member.role === 'manager');
-
 function storeOf(fold: LabFold): StoreTables | undefined {
   return managersOf(fold)
     .map(({ tables }) => tables.swarm.store)
@@ -68,9 +60,6 @@ function storeOf(fold: LabFold): StoreTables | undefined {
 export function swarmOf(fold: LabFold): SwarmState | undefined {
   const store = storeOf(fold);
   if (store === undefined) return undefined;
-  const managers = managersOf(fold);
-  const followersOf = ({ node }: FoldedHost): number =>
-    managers.filter((each) => hasPower(each) && each.tables.swarm.raft.leader === node).length;
   return {
     nodes: [...store.nodes.values()]
       .sort((a, b) => a.index - b.index)
@@ -79,7 +68,7 @@ export function swarmOf(fold: LabFold): SwarmState | undefined {
         role: spec.Role,
         isReady: state === 'ready',
       })),
-    leader: managers.find((each) => hasPower(each) && followersOf(each) > managers.length / 2)?.name,
+    leader: leaderOf(fold)?.name,
     dataPathPort: store.cluster?.dataPathPort || VXLAN_PORT,
     services: [...store.services.values()].map((row) => serviceOf(store, row)),
   };

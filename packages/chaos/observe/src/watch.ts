@@ -2,6 +2,7 @@
 
 import { HostNode, type NodeMaker } from '@netreel/host';
 import { watchPackets } from '@netreel/lab';
+import { hasPower } from '@netreel/reach';
 import { MILLISECOND, type SimTime, isClusterHost } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, StepRole, Workload, World } from '@netreel/world';
@@ -24,7 +25,7 @@ import { type SharedFile, SharedFileWatch } from './shared-files.js';
 import { StartReadLog } from './start-reads.js';
 import { type Stop, watchStops } from './stops.js';
 import { SubscriptionLog } from './subscriptions.js';
-import { type SwarmState, hasPower, swarmOf } from './swarm.js';
+import { type SwarmState, swarmOf } from './swarm.js';
 import { withoutTests } from './without-tests.js';
 import { type FolderWrites, WriteTally } from './writes.js';
 

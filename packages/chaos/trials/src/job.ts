@@ -35,6 +35,8 @@ export interface Job extends ProbeOrders {
   readonly setupSteps?: number;
   /** The verdict has these stacks of real programs, and the times of all stalls. */
   readonly stacks?: StackOrder;
+  /** The failures get their mechanisms. That repeats a failed trial up to its last failure. */
+  readonly findsMechanisms?: true;
   /** The verdict has the CPU time of the trial. */
   readonly isTimed?: true;
   /** Wall time that each of its schedules may take. */

@@ -10,8 +10,8 @@ import { CaveatCollector, type CaveatGroup, type Check, FreeWorkLog, Judge, type
   withoutNumbers } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, hasDrawnSteps, isAnswerEvent, isWorkload, sideBySide } from '@netreel/world';
-import { type JudgedRun, NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer, questionsOf,
-  takeMeasures, workloadCaveats } from '@netreel/lab';
+import { type JudgedRun, NameCollector, type RunObserver, type Simulated, cpuObserver, expectsNoAnswer,
+  findMechanisms, questionsOf, takeMeasures, workloadCaveats } from '@netreel/lab';
 import type { Failure } from './failure.js';
 import { stepTimesOf } from './fault-span.js';
 import type { Branch, Job } from './job.js';
@@ -204,8 +204,9 @@ export class TrialRun {
     const { operator: { results }, scenario } = this;
     const probes = this.begin(options);
     this.split = TimeSplit.ifWanted();
-    const verdict = this.judgeToEnd(options, startedMs);
+    const judged = this.judgeToEnd(options, startedMs);
     this.split?.end();
+    const verdict = options.findsMechanisms ? { ...judged, failures: this.withMechanisms(judged.failures) } : judged;
     const seen = probes.end();
     // A drill judges silent members itself, and the faults that a search draws need not meet an operation.
     const caveats = [...this.caveats.groups(),
@@ -315,6 +316,16 @@ export class TrialRun {
     } finally {
       copy.close();
     }
+  }
+
+  private withMechanisms(failures: readonly Failure[]): readonly Failure[] {
+    const { scenario, operator, parts } = this;
+    // A test's function cannot be repeated here.
+    if (parts.beside !== undefined) return failures;
+    const { branch, cutOffs, drill } = parts;
+    const found = findMechanisms(failures, { scenario, results: operator.results },
+      () => new TrialRun(scenario, { branch, cutOffs, drill }));
+    return failures.map((failure, place) => (found[place] ? { ...failure, mechanism: found[place] } : failure));
   }
 
   private aborted(failure: Omit<Failure, 'at' | 'state'>, phases: Phases | undefined): TrialResult {

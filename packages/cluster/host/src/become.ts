@@ -5,7 +5,7 @@ import type { GuestRuntime } from '@netreel/process';
 import { type AnyRecord, type ContainedFailure, type Envelope, type FrameBytes, type Machine,
   needsSupervisor } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
-import type { ActivityObserver, FileUseObserver, FreeWorkObserver } from './fault/activity.js';
+import type { ActivityObserver, FileUseObserver, FreeWorkObserver, RefusedWriteObserver } from './fault/activity.js';
 import type { FaultMetObserver } from './fault/rule.js';
 import type { Guests } from './guests.js';
 import type { HostNode } from './host.js';
@@ -51,6 +51,11 @@ export class NodeMaker {
   /** Applies to the hosts that exist. */
   set onFreeWork(observer: FreeWorkObserver) {
     for (const { programs } of this.powered) programs.observeFreeWork(observer);
+  }
+
+  /** Applies to the hosts that exist. */
+  set onRefusedWrite(observer: RefusedWriteObserver) {
+    for (const { programs } of this.powered) programs.onRefusedWrite = observer;
   }
 
   /** Hears once of each fault rule that has had an effect on any node, also before it was set. Undefined ends that. */

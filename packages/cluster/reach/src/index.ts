@@ -5,6 +5,9 @@ export type { ReachCell, ReachChange, ReachFilter, ReachMatrix } from './matrix.
 export type { LostFlow } from './lost/flow.js';
 export { FlowWatcher } from './lost/flow-watcher.js';
 export { type CountedFlow, LossTally } from './lost/loss-tally.js';
+export type { Client, Inquiry } from './mechanism/inquiry.js';
+export { MechanismWatch } from './mechanism/watch.js';
+export { hasPower, leaderOf, managersOf } from './explain/leader.js';
 export { surveyReach } from './survey.js';
 export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js';
 export { explainLookup, explainLoss } from './explain/explain.js';

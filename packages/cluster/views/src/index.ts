@@ -73,7 +73,7 @@ export { scaleFor, writeNumber, writeQuantity } from './measure/quantity.js';
 export { operandsOf } from './measure/computed.js';
 export { type FreeWork, FreeWorkLog } from './measure/free-work.js';
 export { type Figures, type Measured, Measuring } from './measure/measuring.js';
-export { spanOfCheck } from './measure/availability-checks.js';
+export { spanOfCheck, spanOfPhase } from './measure/availability-checks.js';
 export { FORMULA_NAMES, computedUnit } from './measure/computed.js';
 export { METERS, type SourceOf, isMetered } from './measure/meters.js';
 export { namesMeasured } from './measure/skipped-packets.js';

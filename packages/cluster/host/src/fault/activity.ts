@@ -37,6 +37,9 @@ export interface Activity {
 /** It runs inside the call that it hears of, and must not act on the lab. */
 export type ActivityObserver = (activity: Activity) => void;
 
+/** A fault of the disk has let a file call fail. It must not act on the lab either. */
+export type RefusedWriteObserver = (container: ContainerRow, at: SimTime, isFull: boolean) => void;
+
 /** What a container's programs do with one file. `path` and a rename's `source` are within `tree`. */
 export interface FileUse {
   /** By the lab's clock. */

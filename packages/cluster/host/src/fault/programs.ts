@@ -19,6 +19,7 @@ import {
   type ActivityObserver,
   type FileUseObserver,
   type FreeWorkObserver,
+  type RefusedWriteObserver,
   pathInContainer,
   sendLabel,
 } from './activity.js';
@@ -35,6 +36,7 @@ type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
 const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'stall', 'after-file-calls']);
 
 export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
+  onRefusedWrite: RefusedWriteObserver | undefined = undefined;
   private observer: ActivityObserver | undefined = undefined;
   private onUse: UseObserver | undefined = undefined;
   private freeWork: FreeWorkObserver | undefined = undefined;
@@ -134,7 +136,9 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
     const rules = this.rulesFor('disk', this.rowsOf(container)).filter(({ effect }) => refuses[effect.mode]);
     if (rules.length === 0) return undefined;
     this.noteMet(rules);
-    return errnoText(rules.some(({ effect }) => effect.mode === 'error') ? 'EIO' : 'ENOSPC');
+    const isFull = rules.every(({ effect }) => effect.mode !== 'error');
+    for (const row of this.rowsOf(container)) this.onRefusedWrite?.(row, this.machine.trueNow(), isFull);
+    return errnoText(isFull ? 'ENOSPC' : 'EIO');
   }
 
   finished(

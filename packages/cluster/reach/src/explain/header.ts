@@ -26,6 +26,7 @@ import {
   read16,
   read32,
   readIpv6,
+  tcpHeaderBytes,
   wireguardPacket,
   withoutZone,
 } from '@netreel/wire';
@@ -44,6 +45,8 @@ export interface Header {
   readonly isOpening: boolean;
   /** A FIN or a reset. */
   readonly isClosing?: boolean;
+  /** A TCP segment with a payload. */
+  readonly hasData?: boolean;
   /** The header of the tunnel's own datagram. */
   readonly tunnel?: Header;
   /** That of a tunnel inside WireGuard. */
@@ -80,6 +83,7 @@ function headerOfDatagram(buffer: Uint8Array, at: number, end: number): Header |
     sizeBytes: end - at,
     isOpening: false,
     isClosing: false,
+    hasData: false,
   };
   const protocol = buffer[at + (isIpv4 ? IPV4.PROTOCOL : IPV6.NEXT_HEADER)];
   const body = at + (isIpv4 ? ipv4HeaderBytes(buffer, at) : IPV6.LENGTH);
@@ -97,6 +101,7 @@ function headerOfDatagram(buffer: Uint8Array, at: number, end: number): Header |
     const flags = buffer[body + TCP.FLAGS]!;
     header.isOpening = (flags & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
     header.isClosing = (flags & (TCP_FLAG.fin | TCP_FLAG.rst)) !== 0;
+    header.hasData = body + tcpHeaderBytes(buffer, body) < end;
     return header;
   }
   const wireguard = decodeWireguard(buffer, body + UDP.LENGTH, end);

@@ -1,6 +1,7 @@
 // The id of each cause, with its sentence for the reference and its traits.
 
 import type { DropReason } from '@netreel/kernel';
+import type { MechanismKind } from '@netreel/views';
 
 export interface Traits {
   /** Nobody closes a port, or the way out, in this way on purpose. */
@@ -13,6 +14,8 @@ export interface Traits {
   readonly isBeyondLab?: true;
   /** The settings of a WireGuard tunnel are to blame. */
   readonly isWireguard?: true;
+  /** As the mechanism of a failed check. Without it, a lookup's is `lost-name`, and a packet's `unreachable`. */
+  readonly mechanism?: MechanismKind;
 }
 
 export const CAUSE_IDS = {
@@ -27,6 +30,7 @@ export const CAUSE_IDS = {
   },
   'broken-balancer': {
     sentence: "A node has failed to add a service's tasks to its load balancer, and does not try again.",
+    mechanism: 'no-backend',
     isDamage: true,
   },
   'default-bridge': { sentence: 'The containers share only the default bridge, which has no names.' },
@@ -39,8 +43,9 @@ export const CAUSE_IDS = {
   'duplicate-address': { sentence: 'Two services have one virtual address.' },
   'expired-connection': {
     sentence: 'A balancer has forgotten an open TCP connection, after 900 idle seconds or with its task.',
+    mechanism: 'forgotten-connection',
   },
-  'expired-nat-flow': { sentence: "A site's NAT has forgotten an open connection." },
+  'expired-nat-flow': { sentence: "A site's NAT has forgotten an open connection.", mechanism: 'forgotten-connection' },
   'fault': {
     sentence: "A fault of the lab drops the packets, has switched off what they need, or silences Docker's DNS server.",
   },
@@ -59,7 +64,7 @@ export const CAUSE_IDS = {
     sentence:
       "The port is not published, is asked for at the host's address, or a machine has no route to the network.",
   },
-  'half-open': { sentence: 'A program keeps a TCP connection open whose other end is gone.' },
+  'half-open': { sentence: 'A program keeps a TCP connection open whose other end is gone.', mechanism: 'half-open' },
   'host-address': { sentence: 'A host no longer has the address by which the swarm knows it.' },
   'host-alias': { sentence: 'Only Docker Desktop defines `host.docker.internal`.' },
   'closed-mesh-port': {
@@ -103,7 +108,11 @@ export const CAUSE_IDS = {
   'no-ipv6-route': { sentence: 'The host forwards IPv6, and so ignores the default route that its router advertises.' },
   'no-gateway': { sentence: 'A macvlan or ipvlan network has no `--gateway`, so from Docker 29 on no default route.' },
   'no-ipv6': { sentence: 'The client has no IPv6 address.' },
-  'no-listener': { sentence: 'Nothing listens on the port.', isNoListener: true },
+  'no-leader': {
+    sentence: 'A service has lost its tasks, and the swarm has no leader that would replace them.',
+    mechanism: 'no-leader',
+  },
+  'no-listener': { sentence: 'Nothing listens on the port.', isNoListener: true, mechanism: 'no-listener' },
   'no-masquerade': { sentence: "Packets leave a host with a container's private address." },
   'no-name-server': { sentence: 'The client, or Docker for it, has no DNS server to ask.', isLookupDamage: true },
   'no-nat-loopback': { sentence: 'A host uses a forward of its own site.' },
@@ -111,11 +120,14 @@ export const CAUSE_IDS = {
   'no-port-forward': { sentence: "A site's NAT has neither a forward nor a flow for the port." },
   'no-public-address': { sentence: 'The sender has no path out of its site.' },
   'no-such-address': { sentence: 'No machine or running container has the address.', isLookupDamage: true },
-  'no-task': { sentence: 'A service has no running task. If a node is down, a trace probes port 2377 from there.' },
+  'no-task': {
+    sentence: 'A service has no running task. If a node is down, a trace probes port 2377 from there.',
+    mechanism: 'no-backend',
+  },
   'not-cloned': { sentence: 'Unknown: a clone has not seen what decides.', isBeyondLab: true },
   'not-forwarding': { sentence: 'A host does not forward packets.', isDamage: true },
   'not-healthy': { sentence: 'A task gets its names only once its health check has passed.' },
-  'not-published': { sentence: 'A container listens on the port, and does not publish it.' },
+  'not-published': { sentence: 'A container listens on the port, and does not publish it.', mechanism: 'no-listener' },
   'not-simulated': {
     sentence: "Unknown: the packets reach a tunnel's own port, or a DNS server that a trace does not run.",
   },
@@ -142,7 +154,7 @@ export const CAUSE_IDS = {
   'proxy-variable': { sentence: '`HTTP_PROXY` or its like takes the request elsewhere.' },
   'published-elsewhere': { sentence: 'The port is published on another address of the host.' },
   'remembered-address': { sentence: 'A proxy still uses the address of an earlier container.' },
-  'restarting': { sentence: 'The server keeps restarting.', isLookupDamage: true },
+  'restarting': { sentence: 'The server keeps restarting.', isLookupDamage: true, mechanism: 'no-listener' },
   'reverse-path': { sentence: '`rp_filter` drops packets whose answers would leave by another interface.' },
   'route-localnet': { sentence: 'A NAT rule leads to the loopback, and `route_localnet` is 0.' },
   'security-group': { sentence: "No entry of a site's `allow` matches." },
@@ -162,6 +174,7 @@ export const CAUSE_IDS = {
   'stand-in': { sentence: 'Unknown: a stand-in takes the connection, and only guesses the ports of its image.' },
   'stopped': {
     sentence: 'The container that had the name, the address or the published port is not running.',
+    mechanism: 'no-listener',
     isLookupDamage: true,
   },
   'stopping-task': { sentence: 'The connection or the name leads to a task that is stopping.' },
@@ -194,7 +207,11 @@ export const CAUSE_IDS = {
   'wireguard-keepalive': { sentence: "A NAT has forgotten the tunnel's flow.", isWireguard: true },
   'wireguard-key': { sentence: 'A public or preshared key does not match.', isWireguard: true },
   'wireguard-port': { sentence: 'Nothing listens at the `Endpoint`.', isWireguard: true },
-  'wrong-port': { sentence: 'The server listens on another port, or publishes it as another.', isNoListener: true },
+  'wrong-port': {
+    sentence: 'The server listens on another port, or publishes it as another.',
+    isNoListener: true,
+    mechanism: 'no-listener',
+  },
   'wrong-protocol': { sentence: 'The server has that port for the other of TCP and UDP.', isNoListener: true },
 } satisfies Record<string, Traits & { readonly sentence: string }>;
 

@@ -266,7 +266,7 @@ export class Scene {
   }
 
   /** The overlay whose sandbox or balancer a namespace is. */
-  private networkIn({ node, netns }: Place): NetworkRow | undefined {
+  networkIn({ node, netns }: Place): NetworkRow | undefined {
     return this.networks(node).find(
       (row) => row.driver === 'overlay' && [sandboxOf(row), balancerSandboxOf(row)].includes(netns),
     );

@@ -5,14 +5,14 @@ import { type Decider, FLOOD_ENDS, type LinkRow } from '@netreel/kernel';
 import { type Cause, type FrameBytes, SECOND, type SimTime } from '@netreel/sim';
 import { type LabFold, Names, type Trace, Traces } from '@netreel/views';
 import { type Address, DNS_PORT, formatAddress } from '@netreel/wire';
-import type { Loss } from '../explain/cause.js';
+import type { Loss, Place } from '../explain/cause.js';
 import { EXPIRED_CONNECTION } from '../explain/causes/expired-state.js';
 import { explainLoss } from '../explain/explain.js';
 import { type Header, formatEndpoint, hasPorts, headerOf } from '../explain/header.js';
 import { Scene } from '../explain/scene.js';
 import { switchPlace } from '../probe/hops.js';
 import { formatTarget } from '../trace/target.js';
-import { Connections, noteLoss } from './connections.js';
+import { Connections, type Direction, noteLoss } from './connections.js';
 import { controlTitle, messageHeader } from './control.js';
 import { datagramOf } from './datagram.js';
 import type { LostFlow } from './flow.js';
@@ -23,6 +23,17 @@ import { DELIBERATE, isIdleGossip, isNoise } from './noise.js';
 interface Moment {
   readonly at: SimTime;
   readonly cause: Cause;
+}
+
+/** A packet at a device, or at its loss. */
+export interface Sighting extends Direction {
+  readonly packet: Header;
+  readonly place: Place;
+  /** Set if it comes in there. */
+  readonly link: LinkRow | undefined;
+  /** It was sent from there. */
+  readonly isFirst: boolean;
+  readonly at: SimTime;
 }
 
 type Drop = Pick<Loss, 'node' | 'netns' | 'device' | 'reason' | 'by'>;
@@ -57,7 +68,10 @@ export class FlowWatcher {
   private packetsMax = RELEASE_PACKETS;
 
   /** `fold` gives the tables of the moment that is simulated. */
-  constructor(private readonly fold: () => LabFold) {}
+  constructor(
+    private readonly fold: () => LabFold,
+    private readonly onSighting?: (sighting: Sighting) => void,
+  ) {}
 
   frame(node: number, direction: 'in' | 'out', link: LinkRow, frame: FrameBytes, { at, cause }: Moment): void {
     const hop = { at, node, direction, place: this.namesOf(node).link(link.index), reason: '' };
@@ -65,7 +79,16 @@ export class FlowWatcher {
     const packet = headerOf(frame);
     if (trace === undefined || packet === undefined) return;
     const place = { node, netns: link.netns };
-    this.connections.see(trace, packet, place);
+    const way = this.connections.see(trace, packet, place);
+    const isIn = direction === 'in';
+    this.onSighting?.({
+      ...way,
+      packet,
+      place,
+      link: isIn ? link : undefined,
+      isFirst: !isIn && trace.hops.length === 1,
+      at,
+    });
     if (trace.hops.length === 1) this.lookups.sent(trace, packet, place, at);
     if (direction === 'in' && packet.tunnel === undefined) this.lookups.received(frame, packet, place, at);
   }
@@ -139,6 +162,8 @@ export class FlowWatcher {
     const packet = read ?? UNREAD;
     const direction = this.connections.see(trace, packet, drop);
     const { connection, isReply } = direction;
+    if (trace.hops.length === 1)
+      this.onSighting?.({ ...direction, packet, place: drop, link: undefined, isFirst: true, at });
     // A container that gives up and exits takes with it the packets that still wait for ARP.
     const isLeftOver = reason === 'link-down' && connection.isUnresolved;
     connection.isUnresolved ||= reason === 'neighbour-failed';
@@ -173,6 +198,7 @@ export class FlowWatcher {
       at,
       trace,
       connection,
+      target: isReply ? packet.source : packet.target,
       isNoticed: isHarmless || control !== undefined || isReset ? () => isReset : noteLoss(direction),
     });
     if (!isHarmless) this.lookups.lost(trace, loss);

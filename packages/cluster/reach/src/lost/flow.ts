@@ -2,7 +2,8 @@
 
 import type { SimTime } from '@netreel/sim';
 import type { Trace } from '@netreel/views';
-import type { Explanation } from '../explain/cause.js';
+import type { Address } from '@netreel/wire';
+import type { Explanation, FailedLookup } from '../explain/cause.js';
 import type { Connection } from './connections.js';
 
 export interface LostFlow {
@@ -13,6 +14,8 @@ export interface LostFlow {
   /** As `netreel trace` takes them; absent unless a container is the client. */
   readonly ends?: { readonly from: string; readonly target: string } | undefined;
   readonly kind: 'packets' | 'messages' | 'lookups';
+  /** Of failed lookups. */
+  readonly lookup?: Pick<FailedLookup, 'client' | 'name'>;
   /** By the tables at the moment of the first loss. */
   readonly cause: Explanation;
   /** The losses are normal in a network that works. */
@@ -26,6 +29,8 @@ export interface LostPacket {
   readonly trace: Trace;
   /** Absent for a lookup. */
   readonly connection?: Connection;
+  /** Where it was going by then, after any NAT; absent for a lookup. */
+  readonly target?: Address;
   /** Whether a program got an error or waited in vain. The answer holds once watching has ended. */
   readonly isNoticed: () => boolean;
 }

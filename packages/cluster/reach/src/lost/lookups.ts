@@ -125,6 +125,7 @@ export class Lookups {
         sender: scene.nameOf(client),
         ends: scene.containerAt(client) && { from: scene.nameOf(client), target: name },
         kind: 'lookups',
+        lookup: { client, name },
         cause,
         isHarmless: false,
         packets: [],

@@ -26,7 +26,12 @@ export function brokenConnection(lab: LabCopy, scene: Scene, fresh: NewConnectio
     asked.protocol === 'tcp'
       ? (atBalancer(lab, scene, fresh, sockets)
         ?? atNat(lab, scene, fresh, sockets)
-        ?? halfOpen(lab, scene, fresh, sockets))
+        ?? halfOpen(
+          [...lab.nodes.keys()].map((node) => formerOf(lab, node)),
+          scene,
+          fresh,
+          sockets,
+        ))
       : inConntrack(lab, scene, fresh, sockets);
   return cause && { ...cause, text: `new connections work, but ${cause.text}` };
 }
@@ -74,10 +79,10 @@ function atBalancer(lab: LabCopy, scene: Scene, { asked, balancer }: NewConnecti
 }
 
 /** No socket of the lab is the other end any more, as after a power loss. A NAT may have changed the client's port. */
-function halfOpen(
-  lab: LabCopy,
+export function halfOpen(
+  all: readonly FormerConnections[],
   scene: Scene,
-  { client, asked }: NewConnection,
+  { client, asked }: Pick<Loss, 'client' | 'asked'>,
   sockets: readonly SocketRow[],
 ): Explanation | undefined {
   const open = sockets.filter(
@@ -85,7 +90,6 @@ function halfOpen(
       state === 'ESTABLISHED' && unmapped(remoteAddress) === asked.target && remotePort === asked.targetPort,
   );
   if (open.length === 0) return undefined;
-  const all = [...lab.nodes.keys()].map((node) => formerOf(lab, node));
   const peers = new Set(all.flatMap((each) => each.sockets.map(({ remotePort }) => remotePort)));
   const translations = all
     .flatMap(({ flows }) => [...flows.values()].flat())

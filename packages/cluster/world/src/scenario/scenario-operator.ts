@@ -160,7 +160,8 @@ export class ScenarioOperator extends StepOperator {
     const failsSetUp = complaints.length > 0 && this.isSettingUp && this.endsEarly && !this.isCutShort;
     this.isCutShort ||= failsSetUp;
     const unmet = complaints.length > 0 && { mismatches: mismatchesOf(step.expect, result) };
-    this.report({ ...result, complaints, ...unmet, ...(failsSetUp && { failsSetUp }) });
+    const retried = unmet && running.startedAt > running.firstAt && { retriedAt: running.startedAt };
+    this.report({ ...result, complaints, ...unmet, ...retried, ...(failsSetUp && { failsSetUp }) });
   }
 
   private hasStepsLeft(): boolean {

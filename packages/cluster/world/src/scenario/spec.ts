@@ -310,6 +310,8 @@ export interface StepResult {
   /** The number of the fork that has added the step, from 1. */
   readonly fork?: number;
   readonly startedAt: SimTime;
+  /** Of a command with `within` that has failed several times: when its last attempt began. */
+  readonly retriedAt?: SimTime;
   readonly endedAt: SimTime;
   readonly exit: number;
   readonly stdout: string;

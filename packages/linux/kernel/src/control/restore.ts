@@ -69,7 +69,7 @@ export function restoreKernel(kernel: Kernel, settings: DeviceSettings): SocketR
   return listening;
 }
 
-export function connectionsOf({ tables }: Kernel): FormerConnections {
+export function connectionsOf({ tables }: Pick<Kernel, 'tables'>): FormerConnections {
   return {
     sockets: [...tables.sockets.values()],
     flows: new Map([...tables.filters].map(([netns, { flows }]) => [netns, [...flows.values()]])),

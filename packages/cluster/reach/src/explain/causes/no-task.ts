@@ -2,7 +2,9 @@
 
 import { CLUSTER_PORT } from '@netreel/host';
 import { operands, sh } from '@netreel/text';
+import { serviceOf } from '../../parties.js';
 import type { Cause, Explanation, LookupCause } from '../cause.js';
+import { hasPower, withoutLeader } from '../leader.js';
 import type { Scene } from '../scene.js';
 
 /** Undefined if a task runs. `consequence` is what the client has met. */
@@ -12,6 +14,20 @@ export function withoutTasks(
   consequence: string,
 ): Explanation | undefined {
   const store = scene.swarmStore()!;
+  const leaderless = withoutLeader(scene);
+  // Without a leader, the store keeps the tasks of a node that is gone.
+  const powered = new Set(scene.fold.hosts().flatMap((host) => (hasPower(host) ? host.node : [])));
+  if (
+    leaderless !== undefined
+    && !scene.containers.some((each) => serviceOf(each) === name && powered.has(each.node))
+  ) {
+    return {
+      id: 'no-leader',
+      subject: [],
+      text: `the service ${name} has no running task, and so ${consequence}; none is started, because ${leaderless}`,
+      fixes: [{ text: 'bring back more than half of the managers' }],
+    };
+  }
   const tasks = [...store.tasks.values()].filter((each) => each.service === id && each.desired === 'running');
   if (tasks.some(({ status }) => status.state === 'running')) return undefined;
   const [task] = tasks;

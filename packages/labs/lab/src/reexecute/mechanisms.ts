@@ -1,0 +1,77 @@
+// Finds how failed checks came to fail, by executing their run once more. No history holds single frames.
+
+import { UserError } from '@netreel/errors';
+import type { NodeMaker } from '@netreel/host';
+import { MechanismWatch } from '@netreel/reach';
+import type { SimTime } from '@netreel/sim';
+import { type LabFold, type Mechanism, liveLab } from '@netreel/views';
+import type { Scenario, StepResult, World } from '@netreel/world';
+import { type ExaminedCheck, inquiryOf } from '../evaluate/inquiries.js';
+import type { ReplayPlan } from './recorded-inputs.js';
+import { Reexecution } from './reexecution.js';
+import { watchPackets } from './watch-packets.js';
+
+/** A lab at its start, which will repeat the run. */
+export interface Repetition {
+  readonly maker: NodeMaker;
+  readonly world: World;
+  runUntil(at: SimTime): unknown;
+}
+
+export interface FailedRun {
+  readonly scenario: Scenario;
+  readonly results: readonly StepResult[];
+  /** Whether an experiment has shown that no check needs the fault of this rule. No mechanism then blames it. */
+  readonly isHarmless?: ((rule: string) => boolean) | undefined;
+}
+
+/** One for each check, in their order; undefined where nothing is known. `repeat` is called at most once. */
+export function findMechanisms(
+  checks: readonly ExaminedCheck[],
+  { scenario, results, isHarmless }: FailedRun,
+  repeat: () => Repetition,
+): (Mechanism | undefined)[] {
+  const inquiries = checks.map((check) => inquiryOf(check, scenario, results));
+  const asked = inquiries.filter((each) => each !== undefined);
+  if (asked.length === 0) return checks.map(() => undefined);
+  const lab = repeat();
+  const { maker, world } = lab;
+  let fold: LabFold | undefined;
+  const watch = new MechanismWatch(() => (fold ??= liveLab(world.lab, maker.nodes)), asked, isHarmless);
+  maker.onRefusedWrite = (container, at, isFull) => watch.refused(container, at, isFull);
+  if (asked.some(({ kind }) => kind === 'lost-writes')) maker.onActivity = (activity) => watch.activity(activity);
+  watchPackets(
+    maker,
+    world,
+    {
+      frame: (...seen) => watch.watchers.forEach((each) => each.frame(...seen)),
+      lost: (...seen) => watch.watchers.forEach((each) => each.lost(...seen)),
+      faulted: (...seen) => watch.watchers.forEach((each) => each.faulted(...seen)),
+      switchedOn: (node) => {
+        fold = undefined;
+        watch.switchedOn(node, world.machines[node]!.now());
+      },
+    },
+    0,
+  );
+  try {
+    const found = watch.run((at) => void lab.runUntil(at));
+    return inquiries.map((each) => each && found[asked.indexOf(each)]);
+  } finally {
+    maker.close();
+  }
+}
+
+/** The same for a recorded run. Nothing is known of one that cannot be executed again as it was. */
+export function findRecordedMechanisms(
+  checks: readonly ExaminedCheck[],
+  run: FailedRun,
+  plan: ReplayPlan,
+): (Mechanism | undefined)[] {
+  try {
+    return findMechanisms(checks, run, () => new Reexecution(plan));
+  } catch (error) {
+    if (error instanceof UserError) return checks.map(() => undefined);
+    throw error;
+  }
+}
