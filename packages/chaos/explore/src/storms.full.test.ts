@@ -50,3 +50,29 @@ it('heavy load is no storm, also while a fault resets each of its connections', 
   });
   expect(unscaled.failures).toMatchObject([{ subject: { rule: 'no-reconnect-storms' } }]);
 });
+
+describe('failed lookups', () => {
+  const failuresOf = (options: string, loop: string, fault: object) => {
+    const client = { host1: `docker run -d --name app --network net ${options} busybox sh -c '${loop}'` };
+    const steps = [...SERVER, client, { fault: { ...fault, for: '1s', optional: true } }, { wait: '1s' }];
+    const scenario = scenarioOf(new ScenarioData({ name: 'names', hosts: 1, steps, always: ['no-reconnect-storms'] }));
+    const stormLimit = { connections: 10, withinNs: SECOND };
+    return runTrial({ ...scenario, lab: { ...scenario.lab, stormLimit } }).failures.map(({ detail }) => String(detail));
+  };
+  const OFTEN = 'while sleep 0.05; do wget -qO- web; done';
+  const SEARCHING = '--dns-search a.test --dns-search b.test --dns-option ndots:2';
+
+  it('are a storm', () => {
+    expect(failuresOf('', OFTEN, { kill: 'web' })).toEqual([
+      expect.stringMatching(/^reconnect storm of app: in \S+ 10 of its lookups of web failed, under the fault/),
+    ]);
+  });
+
+  it('are none if the resolver then finds the name', () => {
+    expect(failuresOf(SEARCHING, OFTEN, { delay: '1ms' })).toEqual([]);
+  });
+
+  it('count once for all search domains', () => {
+    expect(failuresOf(SEARCHING, OFTEN.replace('0.05', '0.25'), { kill: 'web' })).toEqual([]);
+  });
+});

@@ -6,6 +6,7 @@ import { type AnyRecord, type ContainedFailure, type Envelope, type FrameBytes, 
   needsSupervisor } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
 import type { ActivityObserver, FileUseObserver, FreeWorkObserver, RefusedWriteObserver } from './fault/activity.js';
+import type { StormObserver } from './fault/storms.js';
 import type { FaultMetObserver } from './fault/rule.js';
 import type { Guests } from './guests.js';
 import type { HostNode } from './host.js';
@@ -56,6 +57,11 @@ export class NodeMaker {
   /** Applies to the hosts that exist. */
   set onRefusedWrite(observer: RefusedWriteObserver) {
     for (const { programs } of this.powered) programs.onRefusedWrite = observer;
+  }
+
+  /** Applies to the hosts that exist. */
+  set onStorm(observer: StormObserver) {
+    for (const { programs } of this.powered) programs.observeStorms(observer);
   }
 
   /** Hears once of each fault rule that has had an effect on any node, also before it was set. Undefined ends that. */

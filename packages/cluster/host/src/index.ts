@@ -17,6 +17,7 @@ export { overlayPeers } from './peers.js';
 export { overlayTasks } from './overlay-tasks.js';
 export { isOfFault, ruleOf } from './fault/tables.js';
 export { nextRecordedHits } from './fault/hits.js';
+export type { StormObserver } from './fault/storms.js';
 export { describeFault } from './fault/describe.js';
 export { STACK_SERVICE_LABEL, TASK_NAME_LABEL, isNamed, serviceNamesOf } from './fault/named.js';
 export { describeTarget, targetsOf } from './fault/targets.js';

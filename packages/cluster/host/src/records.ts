@@ -65,9 +65,10 @@ export const hostEvents = defineRecords({
   SideEffectSeen: { number: 3171, fields: { kind: 'text', command: 'int', rule: 'text', nodes: 'texts',
     subject: 'text', forNs: 'ns' } },
   /** So many connections of a container were opened and then refused or reset within `spanNs`. Most of them,
-   * `toServer`, went to `address` and `port`. `faults`: those in force, in words. */
+   * `toServer`, went to `address` and `port`. `faults`: those in force, in words. In the same time, so many
+   * `lookups` of `name` failed. */
   ReconnectStormSeen: { number: 3150, fields: { container: 'text', connections: 'int', spanNs: 'ns', address: 'text',
-    port: 'int', toServer: 'int', faults: 'text' } },
+    port: 'int', toServer: 'int', faults: 'text', lookups: 'int', name: 'text' } },
   /** A stand-in has done nothing in the place of a program. `process`: the id of the exec, or of a container with
    * `--rm`. `container`: its name. Changes no table. */
   ProgramSkipped: { number: 3173, fields: { program: 'text', container: 'text', process: 'text' } },

@@ -3,7 +3,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { ContainerRow } from '@netreel/engine';
 import type { CallObserver, CpuSample } from '@netreel/guests';
-import { serviceNamesOf } from '@netreel/host';
+import { type NodeMaker, serviceNamesOf } from '@netreel/host';
+import { stormLimitBeside } from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
@@ -54,6 +55,24 @@ export function cpuObserver(lab: () => LabFold, scenario: Scenario | undefined, 
         reportBusyProgram({ line: lineOf(row, sample, redaction) });
       }
       computed?.(row?.name ?? '', sample);
+    },
+  };
+}
+
+/** Reports the containers of a lab that reconnect without a pause, which makes a run crawl. */
+export function reportLoops(maker: NodeMaker, scenario: Scenario): void {
+  const { stormLimit: limit } = stormLimitBeside([...scenario.steps, ...(scenario.meanwhile ?? [])]);
+  if (limit === undefined || listener === undefined) return;
+  let redaction: ReportRedaction | undefined;
+  maker.onStorm = {
+    limit,
+    isWatching: () => true,
+    seen({ container, connections, port, lookups, name }) {
+      const attempts = lookups > connections ? `lookups of ${name}` : `connections to port ${port}`;
+      redaction ??= new ReportRedaction(scenario);
+      reportBusyProgram({
+        line: redaction.mask(`${container} is looping: it repeats failing ${attempts} without a pause`),
+      });
     },
   };
 }

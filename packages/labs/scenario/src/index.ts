@@ -34,6 +34,7 @@ export { didYouMean } from './similar.js';
 export { readBandwidth, readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
 export { UPLOAD_PREFIX, type WrittenFile, readUpload } from './workloads/upload-shape.js';
+export { stormLimitBeside } from './workloads/storm-limit.js';
 export { testCommand } from './workloads/test-workload.js';
 export { mediaTypeOf } from './workloads/media-type.js';
 export { isAbsent, readTextFile } from './text-file.js';

@@ -16,6 +16,8 @@ import { HOST_NETNS } from './bridge.js';
 export const EMBEDDED_DNS = 0x7f00000b;
 
 export class NameServers {
+  /** Hears of each answer to a container. */
+  onAnswered: ((netns: string, name: string, type: string, hasRecords: boolean) => void) | undefined = undefined;
   private readonly servers = new Map<string, EmbeddedDns>();
   /** By their namespace, which sleeps. */
   private readonly awaited = new TextMap<string>();
@@ -92,6 +94,7 @@ export class NameServers {
       cancel: (ticket) => machine.cancel(ticket),
       random: machine.random(`dns/${container}`),
       trouble: (name) => this.faults.troubleOf(container, name),
+      answered: (name, type, hasRecords) => this.onAnswered?.(netns, name, type, hasRecords),
     }));
   }
 

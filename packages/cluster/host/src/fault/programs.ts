@@ -26,7 +26,7 @@ import {
 import { isFrom } from './match.js';
 import type { EffectOf } from './effects/all.js';
 import type { FaultRule } from './rule.js';
-import { StormWatch } from './storms.js';
+import { type StormObserver, StormWatch, stormRecorder } from './storms.js';
 import { isNamed } from './named.js';
 import type { FileCallTriggers } from './triggers.js';
 
@@ -42,7 +42,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   private freeWork: FreeWorkObserver | undefined = undefined;
   private readonly disk: DiskQueue | undefined;
   private readonly workers: Workers;
-  private readonly storms: StormWatch | undefined;
+  private storms: StormWatch | undefined;
   private rules: readonly RuleOf<Kind>[] = [];
   /** The containers in each network namespace that was asked for. */
   private readonly tenants = new Map<string, readonly ContainerRow[]>();
@@ -59,12 +59,18 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   ) {
     this.disk = machine.lab.diskSpeed && new DiskQueue(machine, machine.lab.diskSpeed);
     this.workers = new Workers(machine);
-    this.storms = machine.lab.stormLimit && new StormWatch(machine, host, machine.lab.stormLimit);
+    this.storms = machine.lab.stormLimit && new StormWatch(machine, host, stormRecorder(machine, host));
     if (this.disk !== undefined || this.workers.areNeeded) this.changed();
   }
 
   observeFreeWork(observer: FreeWorkObserver): void {
     this.freeWork = observer;
+    this.changed();
+  }
+
+  /** A lab that checks for storms has an observer already. */
+  observeStorms(observer: StormObserver): void {
+    this.storms ??= new StormWatch(this.machine, this.host, observer);
     this.changed();
   }
 
@@ -86,7 +92,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
 
   /** Rules came or went, or the host has booted. */
   changed(): void {
-    const { tables, engine, kernel, processes } = this.host();
+    const { tables, engine, kernel, processes, dockerd } = this.host();
     this.rules = [...tables.faults.values()].filter(
       (rule): rule is RuleOf<Kind> => KINDS.has(rule.effect.kind) && isFrom(rule, this.machine.name),
     );
@@ -98,6 +104,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
     engine.files.onUse = this.onUse;
     kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream') ? this : undefined;
     kernel.onRebuffed = this.storms?.rebuffed;
+    dockerd.names.onAnswered = this.storms?.answered;
     processes.slowness = has('slow') ? (id) => this.imposedNs('slow', id) : undefined;
     processes.stallThreads(has('stall') ? this : undefined);
     if (this.freeWork === undefined) return;

@@ -1,4 +1,4 @@
-// The check `no-reconnect-storms`. The hosts count failed connections, and record the storm that it describes.
+// The check `no-reconnect-storms`. The hosts count failed connections and lookups, and record the storm that it describes.
 
 import type { HostEvent } from '@netreel/host';
 import { MILLISECOND, writeDuration } from '@netreel/sim';
@@ -24,12 +24,13 @@ export function noReconnectStorms(): LabCheck {
 }
 
 function describeStorm(storm: Storm, fold: LabFold): Complaint {
-  const { container, connections, spanNs, address, port, toServer, faults } = storm;
+  const { container, connections, spanNs, address, port, toServer, faults, lookups, name } = storm;
   const span = writeDuration(Math.ceil(spanNs / MILLISECOND) * MILLISECOND);
-  const detail =
-    `reconnect storm of ${container}: in ${span} it opened ${connections} connections that were refused or reset, `
-    + `${toServer === connections ? 'all' : toServer} of them to port ${port} of ${ownerOf(address, fold)}, `
-    + `under the fault ${faults}`;
+  const opened =
+    `it opened ${connections} connections that were refused or reset, `
+    + `${toServer === connections ? 'all' : toServer} of them to port ${port} of ${ownerOf(address, fold)}`;
+  const failures = [connections > 0 ? opened : [], lookups > 0 ? `${lookups} of its lookups of ${name} failed` : []];
+  const detail = `reconnect storm of ${container}: in ${span} ${failures.flat().join(', and ')}, under the fault ${faults}`;
   return { cause: { id: 'storm', signature: withoutNumbers(`reconnect storm of ${container}`) }, detail };
 }
 

@@ -51,8 +51,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
       rule && `by fault ${String(rule)}`].filter(Boolean).join(' '),
   InterimHistoryKept: ({ workload, history }) =>
     `workload ${String(workload)} has ${history === '' ? 'ended its calibration' : 'handed over its history so far'}`,
-  ReconnectStormSeen: ({ container, connections }) =>
-    `reconnect storm: ${Number(connections)} connections of ${String(container)} have failed`,
+  ReconnectStormSeen: ({ container, connections, lookups }) =>
+    `reconnect storm: ${Number(connections) + Number(lookups)} connections of ${String(container)} have failed`,
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
   // A conductor that resumes a live lab gives an input without an id, which has no effect.
   FaultLifted: ({ id }) => (id === '' ? 'the conductor has restarted' : `fault ${String(id)} removal requested`),

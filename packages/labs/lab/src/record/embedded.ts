@@ -7,7 +7,7 @@ import { type CommitSink, type Ending, type Operator, type Scenario, ScenarioOpe
   World, sideBySide } from '@netreel/world';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import { type CaveatGroup, type FaultTally, liveLab } from '@netreel/views';
-import { type CpuListener, cpuObserver } from '../busy-program.js';
+import { type CpuListener, cpuObserver, reportLoops } from '../busy-program.js';
 import type { RealClients } from './real-clients.js';
 import { Recorder } from './record.js';
 
@@ -60,6 +60,7 @@ export async function simulateInto(recorder: Recorder, source: Scenario | { read
     recorder.sink(commit, node);
   };
   const world = new World(lab, { become: (machine) => maker.become(machine), sink });
+  if ('steps' in source) reportLoops(maker, source);
   began?.(maker, world);
   const ending = await recordToEnd(world, operator, recorder);
   maker.close();

@@ -9,9 +9,12 @@ const WITHIN_NS = 2 * SECOND;
 /** A request may pass a proxy that tries several servers, and its client may repeat it. */
 const CONNECTIONS_A_REQUEST = 10;
 
-/** Empty without the check, and beside a workload that has no rate, whose requests may fail at any speed. */
-export function stormLimitOf(always: readonly NamedCheck[], steps: readonly Step[]): Pick<LabSpec, 'stormLimit'> {
-  if (!always.some(({ name }) => name === STORM_CHECK)) return {};
+/** Empty without the check. */
+export const stormLimitOf = (always: readonly NamedCheck[], steps: readonly Step[]): Pick<LabSpec, 'stormLimit'> =>
+  always.some(({ name }) => name === STORM_CHECK) ? stormLimitBeside(steps) : {};
+
+/** Empty beside a workload that has no rate, whose requests may fail at any speed. */
+export function stormLimitBeside(steps: readonly Step[]): Pick<LabSpec, 'stormLimit'> {
   const intervals = steps.flatMap((step) => (step.kind === 'command' ? (step.workload?.intervalNs ?? []) : []));
   if (intervals.includes(0)) return {};
   const requests = intervals.reduce((sum, intervalNs) => sum + Math.ceil(WITHIN_NS / intervalNs), 0);

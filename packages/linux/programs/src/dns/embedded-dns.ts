@@ -3,7 +3,7 @@
 
 import type { TcpListener, UdpSocket } from '@netreel/kernel';
 import type { RandomStream } from '@netreel/sim';
-import { type Address, type DnsRecord, addressWord } from '@netreel/wire';
+import { type Address, type DnsRcode, type DnsRecord, addressWord, read16 } from '@netreel/wire';
 import { Forward, type ForwardPort } from './forward.js';
 import { DnsListener, type ListenerPort, type Query } from './listener.js';
 import { addressOfReverseName } from './resolver.js';
@@ -12,6 +12,9 @@ import { addressOfReverseName } from './resolver.js';
 const TTL_SECONDS = 600;
 /** Questions that may wait for servers outside at one time; further ones are dropped. It was 100 before 2018. */
 const FORWARDED_MAX = 1024;
+
+/** The offset of ANCOUNT in a message (RFC 1035 section 4.1.1). */
+const ANSWER_COUNT = 6;
 
 /** Types that are answered from the tables: names have no MX, so that nobody outside is asked for one. All others are
  * asked of the servers outside, whatever the name. */
@@ -46,6 +49,8 @@ export interface EmbeddedDnsOptions extends ListenerPort, ForwardPort {
   readonly alwaysAnswers?: boolean;
   /** Asked before each answer; undefined where all is well. */
   readonly trouble?: (name: string) => NameTrouble | undefined;
+  /** Told of each answer, also of one from outside. */
+  readonly answered?: (name: string, type: string, hasRecords: boolean) => void;
 }
 
 export class EmbeddedDns {
@@ -70,7 +75,7 @@ export class EmbeddedDns {
       const { options } = this;
       options.schedule(options.now() + trouble.delayNs, { fire: () => {
         if (trouble.failure === '') this.answerNow(query, trouble.missing);
-        else this.listener.reply(query, trouble.failure as 'SERVFAIL' | 'NXDOMAIN', []);
+        else this.reply(query, trouble.failure as 'SERVFAIL' | 'NXDOMAIN', []);
       } }, undefined);
     }
   }
@@ -80,7 +85,7 @@ export class EmbeddedDns {
     // Docker 20.10 calls this an invalid query, and says so in its log alone.
     if (type === 'PTR' && !name.endsWith('.arpa') && this.options.alwaysAnswers !== true) return;
     const records = type === 'PTR' ? this.reverse(query) : this.forward(query, missing);
-    if (records !== undefined) this.listener.reply(query, 'NOERROR', records);
+    if (records !== undefined) this.reply(query, 'NOERROR', records);
     else this.askUpstream(query);
   }
 
@@ -108,15 +113,25 @@ export class EmbeddedDns {
   private askUpstream(query: Query): void {
     const { name, question: { type }, asker } = query;
     if (this.options.names.keepsBareNames === true && !name.includes('.') && (type === 'A' || type === 'AAAA')) {
-      return this.listener.reply(query, 'NOERROR', []);
+      return this.reply(query, 'NOERROR', []);
     }
     if (this.forwarded.size >= FORWARDED_MAX) return;
     const forwarded = new Forward(this.options, query.payload, asker.overTcp === true, (answer) => {
       this.forwarded.delete(forwarded);
-      if (answer !== undefined) this.listener.handBack(query, answer);
-      else if (this.options.alwaysAnswers === true) this.listener.reply(query, 'SERVFAIL', []);
+      if (answer !== undefined) this.handBack(query, answer);
+      else if (this.options.alwaysAnswers === true) this.reply(query, 'SERVFAIL', []);
     });
     this.forwarded.add(forwarded);
     forwarded.askNext();
+  }
+
+  private reply(query: Query, rcode: DnsRcode, records: readonly DnsRecord[]): void {
+    this.options.answered?.(query.name, query.question.type, records.length > 0);
+    this.listener.reply(query, rcode, records);
+  }
+
+  private handBack(query: Query, answer: Uint8Array): void {
+    this.options.answered?.(query.name, query.question.type, read16(answer, ANSWER_COUNT) > 0);
+    this.listener.handBack(query, answer);
   }
 }
