@@ -1,9 +1,11 @@
 // The events that a quick drill tries: those that every deployment meets sooner or later.
 
+import { calledBy, connectionsOf, pairsOf } from '../facts/conversations.js';
 import type { DrillFaultName } from '../facts/drill-plan.js';
 import { type Subject, type Target, type TargetKind, rowOf } from '../facts/subject.js';
 import type { Variant } from '../facts/variant.js';
 import { faultOf } from './columns/all.js';
+import { longStops } from './long-stop.js';
 
 /** One variant, and the cells that share it. */
 export interface DrillEvent {
@@ -35,7 +37,19 @@ export function everydayEventsOf(subjects: readonly Subject[]): DrillEvent[] {
       events.set(key, { variant, subjects: [...(events.get(key)?.subjects ?? []), subject] });
     }
   }
-  return [...events.values()].sort((a, b) => rankOf(a) - rankOf(b));
+  return [...[...events.values()].sort((a, b) => rankOf(a) - rankOf(b)), ...longOutageOf(subjects)];
+}
+
+/** One long stop, of the server with the most clients. Among equals, the one at the end of a chain of calls. */
+function longOutageOf(subjects: readonly Subject[]): DrillEvent[] {
+  const clientsOf = ({ control, target }: Subject): number =>
+    pairsOf(connectionsOf(control)).filter(({ server }) => server === target.name).length;
+  const serversOf = ({ control, target }: Subject): number => calledBy(control, target.name).length;
+  return subjects
+    .filter((each) => each.fault === 'kill' && each.target.group === undefined && clientsOf(each) > 0)
+    .sort((a, b) => clientsOf(b) - clientsOf(a) || serversOf(a) - serversOf(b))
+    .flatMap((subject) => longStops(subject).map((variant) => ({ variant, subjects: [subject] })))
+    .slice(0, 1);
 }
 
 /** A new container gets another address where that can matter. */
