@@ -17,6 +17,7 @@ const WORKLOADS = '../chaos/checked-workloads.md#maintenance-and-surges';
 
 const STRATEGY_TEXTS: Record<StrategyName, string> = {
   'calm': 'Only variations, since a stopped server has no races',
+  'outages': 'A long stop, a kill and a silent loss of [each server that a client uses](#the-first-runs)',
   'long': 'One long fault, until each kind has hit each target. Random faults seldom outlast a failover',
   'crash-points': 'One run, [crashed at many file calls](#crashes-at-a-crash-point)',
   'unsynced':
@@ -60,8 +61,8 @@ const VARIATION_TEXTS: Record<VariationName | 'aimed-crashes', [effect: string, 
 };
 
 const NAMES = Object.keys(STRATEGIES) as StrategyName[];
-/** The share of `history` depends on the scenario, and not on the kind of search. */
-const SHARING = NAMES.filter((name) => name !== 'history');
+/** The share of `history` and `outages` depends on the scenario, and not on the kind of search. */
+const SHARING = NAMES.filter((name) => name !== 'history' && name !== 'outages');
 
 function shareRows(): string[][] {
   return Object.entries(SEARCH_KINDS).map(([kind, text]) => {
@@ -82,7 +83,7 @@ export function searchReference(): string {
     ),
     'A turn that a strategy cannot use, as `chase` with one target, goes to one of '
       + `${STAND_INS.map(code).join(', ')}.\n`
-      + `A search of real images begins with ${OPENING_MIXES.length} runs of \`calm\`. `
+      + `A search of real images begins with ${OPENING_MIXES.length} runs of \`calm\`, before those of \`outages\`. `
       + 'The shares of the turns depend on what is searched:',
     table(['Search', ...SHARING.map(code)], shareRows()),
     '## Variations',

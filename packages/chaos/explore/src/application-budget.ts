@@ -9,13 +9,14 @@ import {
   REVERSIBLE_OPERATIONS,
   type TargetGroup,
   kindsFor,
+  roleOf,
 } from '@netreel/schedules';
 import type { SimTime } from '@netreel/sim';
 import { type Resident, withInventory } from '@netreel/trials';
 import type { Step } from '@netreel/world';
 import type { ApplicationFacts } from './application-facts.js';
 import { timesOf } from './application-times.js';
-import { type TargetChoice, chooseTargets } from './targets.js';
+import { type TargetChoice, chooseTargets, hostsWorkload } from './targets.js';
 import { variationsOf } from './variations.js';
 
 export interface ApplicationBudget {
@@ -48,6 +49,7 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
       name: each.reference,
       host: each.host,
       ...(choice.occupied.has(each) && { mustRun: true }),
+      ...(isServer(each, facts) && { isServer: true }),
     })),
     outside: outside.filter((name) => stated.targets?.includes(name) ?? true).map((name) => ({ name, host: 'router' })),
     groups: groupsOf(steps, choice, ownHosts),
@@ -80,6 +82,19 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
     ...(isOperated && stated.operations === undefined ? [IRREVERSIBLE_NOTE] : []),
   ];
   return { budget, choice, omissions };
+}
+
+/** The clients of a workload are not under test, and the members of one service are peers. */
+function isServer({ reference }: Resident, { steps, survey: { uses, inventory } }: ApplicationFacts): boolean {
+  const generators = inventory.residents.filter((each) =>
+    steps.some((step) => step.kind === 'command' && hostsWorkload(each, step)),
+  );
+  return uses.some(
+    ({ client, server }) =>
+      server === reference
+      && roleOf(client) !== roleOf(server)
+      && !generators.some((each) => each.reference === client),
+  );
 }
 
 /** The containers and services that operations may stop. */

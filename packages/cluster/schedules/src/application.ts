@@ -10,6 +10,8 @@ export interface Target {
   readonly host: string;
   /** A command of the scenario runs in it, which no restart would bring back. */
   readonly mustRun?: true;
+  /** Without faults, a program of another service connects to it. */
+  readonly isServer?: true;
 }
 
 /** The group of a workload, all of whose members are targets. */

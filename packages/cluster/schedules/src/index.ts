@@ -10,6 +10,7 @@ export { DRIVERS } from './host-operations.js';
 export { type Moment, rankOf, sortOf } from './moment.js';
 export type { KnownSite } from './operation.js';
 export { OPERATION_KINDS, REVERSIBLE_OPERATIONS } from './operations.js';
+export { outagePlans } from './outages.js';
 export { type FaultPattern, type Pattern, type ProgramPattern, kindsFor } from './patterns.js';
 export { type Budget, type Plan, drawPlan, hasFaults, mutatePlan, planOf } from './plan.js';
 export { PROGRAM_PATTERNS } from './program-patterns.js';

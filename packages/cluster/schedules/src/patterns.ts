@@ -5,6 +5,7 @@ import type { Application, ClockBounds, Target, TargetGroup } from './applicatio
 import { pick } from './choice.js';
 import type { Moment } from './moment.js';
 import type { KnownSite, Scope } from './operation.js';
+import { weighedByService } from './services.js';
 import { type WrittenFault, kindsOf } from './step.js';
 
 /** The random choices that a pattern is made of. Each call draws from the fault's stream. */
@@ -131,7 +132,7 @@ WrittenFault {
   const { outside = [] } = application;
   const possible = pattern.hitsOutside === true ? outside : application.targets.filter((each) => mayHit(pattern, each));
   const fitting = targets.filter((each) => possible.includes(each));
-  const target = pick(stream, fitting.length > 0 ? fitting : possible);
+  const target = pick(stream, weighedByService(fitting.length > 0 ? fitting : possible));
   const peers = [...new Set(application.targets.map(({ name }) => name))].filter((name) => name !== target.name);
   const hosts = ownHosts.includes(target.host) || ownHosts.length === 0 ? [target.host] : ownHosts;
   const choices = { ...choicesOf(stream, scope, hosts), target, peers, ownHosts, clocks, groups };

@@ -7,12 +7,13 @@ import { GRAIN_NS, inGrains } from './choice.js';
 import { clippedLength } from './draw.js';
 import { type Pattern, drawFault, mayHit } from './patterns.js';
 import { type Budget, type Plan, planOf } from './plan.js';
+import { surplusOf } from './services.js';
 import { type FaultStep, type WrittenFault, faultStep } from './step.js';
 
 /** The fault begins in this first part of `between`. */
 const EARLY_SHARE = 1 / 3;
 
-/** Plan number `place` of the sweep, in which kinds of greater weight come first; undefined behind the last. */
+/** Plan number `place`; undefined behind the last. Kinds of greater weight come first, and surplus replicas last. */
 export function sweepPlan(budget: Budget, place: number, seed: number): Plan | undefined {
   const {
     application,
@@ -25,9 +26,11 @@ export function sweepPlan(budget: Budget, place: number, seed: number): Plan | u
     'hitsOutside' in kind
       ? (application.outside ?? [])
       : application.targets.filter((each) => ('drawFor' in kind ? mayHit(kind, each) : hosts.includes(each.host)));
+  const surplus = surplusOf(application.targets);
   const pair = [...budget.kinds]
     .sort((a, b) => (b.weight ?? 1) - (a.weight ?? 1))
-    .flatMap((kind) => targetsOf(kind).map((target) => ({ kind, target })))[place];
+    .flatMap((kind) => targetsOf(kind).map((target) => ({ kind, target })))
+    .sort((a, b) => Number(surplus.includes(a.target)) - Number(surplus.includes(b.target)))[place];
   if (pair === undefined) return undefined;
   const { kind, target } = pair;
   const stream = new RandomStream(seed, 'explore/sweep');

@@ -1,7 +1,7 @@
 // Gives each run of a search to a strategy, so that their shares are met after few runs already (smooth weighted
 // round-robin). Turns are dealt before a generation, so they do not depend on which worker asks first.
 
-import { type Budget, pick } from '@netreel/schedules';
+import { type Budget, outagePlans, pick } from '@netreel/schedules';
 import { RandomStream } from '@netreel/sim';
 import type { ProbeOrders } from '@netreel/trials';
 import type { Outcome, Proposal } from '../series.js';
@@ -49,7 +49,8 @@ export class Rota {
     const planners = new Map(this.strategies.map(({ name, strategy }) => [name, strategy.planner(setting)]));
     const branchers = new Map(this.strategies.map(({ name, strategy }) => [name, strategy.brancher?.(setting)]));
     const earlier = new Map(this.turns);
-    const dealt = Array.from({ length: until - from }, () => this.next(setting, isSeries, earlier));
+    const outages = outagePlans(setting.budget).length;
+    const dealt = Array.from({ length: until - from }, () => this.next(setting, isSeries, outages, earlier));
     return (seed, isFirst) => {
       const { shares, name, ...numbers } = dealt[seed - from]!;
       const turn = { seed, isFirst, ...numbers };
@@ -68,12 +69,20 @@ export class Rota {
   }
 
   /** `earlier` has the turns of the generations before. */
-  private next({ budget, windows }: Setting, isSeries: boolean, earlier: ReadonlyMap<StrategyName, number>): Dealt {
+  private next(
+    { budget, windows }: Setting,
+    isSeries: boolean,
+    outages: number,
+    earlier: ReadonlyMap<StrategyName, number>,
+  ): Dealt {
     const run = this.runs++;
     const shares = this.chosen
       ? Object.fromEntries(this.chosen.map((name) => [name, 1]))
       : withHistory(sharesOf(budget, run, isSeries), windows !== undefined);
-    const name = run < this.openingRunsOf(budget) ? 'calm' : this.mostOwed(shares);
+    const calmRuns = this.openingRunsOf(budget);
+    const owed = run < calmRuns ? 'calm' : this.mostOwed(shares);
+    // The outages take the first turns from their owners, so the later turns are the same with any number of servers.
+    const name = this.chosen === undefined && run >= calmRuns && run < calmRuns + outages ? 'outages' : owed;
     const number = this.turns.get(name) ?? 0;
     this.turns.set(name, number + 1);
     return { shares, name, number, numberInGeneration: number - (earlier.get(name) ?? 0) };

@@ -8,11 +8,13 @@ import { crashPoints } from './crash-points.js';
 import { history } from './history.js';
 import { long } from './long.js';
 import { mutated } from './mutated.js';
+import { outages } from './outages.js';
 import { random } from './random.js';
 import { setUps } from './set-ups.js';
 
 export const STRATEGIES = {
   calm,
+  outages,
   long,
   'crash-points': crashPoints,
   unsynced,

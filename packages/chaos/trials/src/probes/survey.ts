@@ -1,16 +1,18 @@
 // What a run without faults shows about the span in which faults are to come: when the servers are up, and what runs.
 
 import { EMBEDDED_DNS, HostNode, type LiveNode } from '@netreel/host';
-import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { type HistoryRecord, MILLISECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import { type Inventory, inventoryOf, referenceOf } from './inventory.js';
 import type { Probe, ProbedLab } from './probe.js';
+import { type ServerUse, ServerUses, isConnecting } from './server-uses.js';
 
 export interface SurveyResult {
   /** The last time in the first half of the span at which a container began to listen, or became healthy. */
   readonly readyAt: SimTime;
   /** Those containers, by their names in a fault. */
   readonly servers: readonly string[];
+  readonly uses: readonly ServerUse[];
   /** The workloads whose own programs have written their store's files, and have reached no server. */
   readonly embedded: readonly string[];
   /** At the end of the span. */
@@ -30,6 +32,8 @@ class Survey {
   private readyAt: SimTime;
   private sampledAt: SimTime = 0;
   private inventory: Inventory | undefined;
+  private uses: ServerUses | undefined;
+  readonly watches = isConnecting;
 
   constructor(
     private readonly span: readonly [SimTime, SimTime],
@@ -40,9 +44,14 @@ class Survey {
     [this.readyAt] = span;
   }
 
+  see(node: number, record: HistoryRecord): void {
+    this.uses?.see(node, record);
+  }
+
   /** Called before each window. All before `now` has been executed, and nothing happens until `next`. */
   before(now: SimTime, next: SimTime): void {
     const [from, to] = this.span;
+    if (next >= from) this.uses ??= new ServerUses(this.fold, now);
     if (next >= to) this.inventory ??= inventoryOf(this.fold);
     if (now > (from + to) / 2 || next - this.sampledAt < SAMPLE_EVERY_NS) return;
     this.sampledAt = next;
@@ -55,6 +64,7 @@ class Survey {
     return {
       readyAt: this.readyAt,
       servers: [...this.ready.values()],
+      uses: this.uses?.all() ?? [],
       embedded: this.results.flatMap(({ step, isEmbedded }) =>
         isEmbedded && step.kind === 'command' ? step.workload!.name : [],
       ),
