@@ -8,6 +8,8 @@ const { PROJECTS, asRegExp } = require('./test/support/jest/projects.cjs');
 process.env.NETREEL_REGISTRIES = 'none';
 process.env.NETREEL_FROM_ENGINE = 'none';
 process.env.NETREEL_IN_DOCKER = 'off';
+// Hundreds of runs fail on purpose. A test of causes asks for the repetitions itself.
+process.env.NETREEL_CAUSE = 'never';
 delete process.env.NETREEL_IMAGE_STORE;
 // Where no hard link is allowed, each temporary home would get a copy of Node.js.
 process.env.NETREEL_KEEP_NODE = 'off';

@@ -6,6 +6,7 @@ export { fetchRun } from './remote/stored.js';
 export { type OnOptions, submitOptions } from './remote/submit.js';
 export { type BranchObserver, recordBranch } from './rerun/branch.js';
 export { checksText } from './rerun/checks-text.js';
+export { explainRun } from './rerun/explain.js';
 export { type RerunRequest, type RerunResult, rerunIfOfOtherBuild, runAgain } from './rerun/rerun.js';
 export { type BatchResult, type Tally, isFinished, isUndecided, rowOf } from './run/batch-result.js';
 export { type BatchObserver, type Entry, labelOf } from './run/batch.js';

@@ -143,8 +143,9 @@ export class TrialRun {
   }
 
   /** The new steps must begin with those that have started. */
-  replaceSteps(steps: readonly Step[]): void {
+  replaceSteps(steps: readonly Step[], meanwhile?: readonly Step[]): void {
     this.scenario.steps = steps;
+    if (meanwhile !== undefined) this.meanwhile.splice(0, Infinity, ...meanwhile);
   }
 
   /** Goes on with a scenario that would have had the same history so far, and has the same checks on it. */

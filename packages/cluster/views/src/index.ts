@@ -82,11 +82,11 @@ export { readQuantity, readUnit, rounded } from './measure/units.js';
 export { callWords } from './timeline/call-words.js';
 export { ChangeSummary } from './timeline/change-summary.js';
 export { DeadContainers } from './checks/dead-containers.js';
-export { faultsOfFailure } from './faults-at.js';
+export { faultsAt } from './faults-at.js';
 export { labFacts } from './map/lab-facts.js';
 export { type FactDifference, type StateFact, factDifferences, mapFacts } from './map/map-facts.js';
 export { detailLines, effectText, isPredicted, lengthText } from './outage-words.js';
 export { TerminalLines } from './timeline/terminal-lines.js';
 export type { TerminalState } from './timeline/terminal-lines.js';
 export { type CauseRow, type ExplainedCheck, type ProvedCause, type Repeated, type Suspect, causeLines, causeRows,
-  neededFaults } from './proved-cause.js';
+  isNeededFault } from './proved-cause.js';

@@ -63,9 +63,15 @@ export function causeRows({ cause, mechanism }: ExplainedCheck): CauseRow[] {
   ];
 }
 
-/** The ids of the faults that a failure of these checks is proved to need. */
-export const neededFaults = (checks: readonly ExplainedCheck[]): string[] =>
-  checks.flatMap(({ cause }) => (cause === undefined || cause.isUndecided ? [] : [cause.faults, ...cause.or].flat()));
+/** Whether one of the checks is proved to need the fault with this id that began at `from`. */
+export const isNeededFault = (checks: readonly ExplainedCheck[], id: string, from: number): boolean =>
+  checks.some(
+    ({ cause }) =>
+      cause?.isUndecided !== true
+      && cause?.suspects.some(
+        (each) => each.kind === 'fault' && each.id === id && each.at === from && each.sets.length > 0,
+      ),
+  );
 
 function suspectRows({ or, isUndecided, suspects }: ProvedCause): CauseRow[] {
   const faults = suspects.filter(({ kind }) => kind === 'fault');

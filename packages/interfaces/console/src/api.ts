@@ -5,7 +5,17 @@ import type { SearchRecord } from '@netreel/explore';
 import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange, RecordedWorkload } from '@netreel/lab';
 import type { Anomaly } from '@netreel/checkers';
 import type { StoryEffect } from '@netreel/sim';
-import type { Figures, LinkLoads, LinkMap, LinkSamples, Measurement, Packet, Station, Topology } from '@netreel/views';
+import type {
+  ExplainedCheck,
+  Figures,
+  LinkLoads,
+  LinkMap,
+  LinkSamples,
+  Measurement,
+  Packet,
+  Station,
+  Topology,
+} from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
 export type {
@@ -97,7 +107,7 @@ export interface RunHead {
   /** Both are absent until the run has ended. */
   readonly measures?: readonly Measurement[] | undefined;
   readonly workloadFigures?: Figures['workloads'];
-  readonly checks: readonly {
+  readonly checks: readonly (ExplainedCheck & {
     readonly name: string;
     readonly held: boolean;
     readonly at?: number;
@@ -105,7 +115,7 @@ export interface RunHead {
     readonly anomaly?: Anomaly;
     readonly undecided?: { readonly reason: string; readonly remedy: string };
     readonly skipped?: readonly string[];
-  }[];
+  })[];
 }
 
 /** Packets of one kind between two places. */

@@ -2,7 +2,7 @@
 
 import { EXIT } from '@netreel/errors';
 import { sharing } from '@netreel/share';
-import { batchConclusion, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
+import { batchConclusion, batchExplanation, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
 import { openFile, runBatch, runSweep } from '@netreel/requests';
 import { listOf, refuse, text } from './option-readers.js';
 import { withPackageRunner } from './request-context.js';
@@ -89,7 +89,8 @@ export function sweep(file: string, options: SweepOptions = {}): Promise<SweepOu
     if (opened.sweep.size === 0) refuse(file, 'nothing is swept; give the file or the options a sweep');
     const result = await runSweep(context, opened, request);
     if (result.status === EXIT.held) return sweepJson(result);
-    throw new BatchFailed(withPackageRunner(`${file}:\n${sweepConclusion(result)}`), sweepJson(result));
+    const message = [`${file}:`, sweepConclusion(result), ...batchExplanation(result)].join('\n');
+    throw new BatchFailed(withPackageRunner(message), sweepJson(result));
   });
 }
 
@@ -107,6 +108,6 @@ export async function runScenarios(
   const failed = result.entries.filter(
     ({ ended, isBeyondLimit }) => !isBeyondLimit && (ended instanceof Error || ended.outcome.verdict !== 'held'),
   );
-  const message = [...failed.map(entryText), batchConclusion(result)].join('\n');
+  const message = [...failed.map(entryText), batchConclusion(result), ...batchExplanation(result)].join('\n');
   throw new BatchFailed(withPackageRunner(message), batchJson(result));
 }

@@ -3,7 +3,8 @@
 
 import { complaintOf } from '@netreel/lab';
 import { formatTime } from '@netreel/sim';
-import { hasPassed } from '@netreel/views';
+import { type ExplainedCheck, causeLines, hasPassed } from '@netreel/views';
+import type { FailureCause } from './types/cause.js';
 
 /** The result of a command line. */
 export interface Result {
@@ -70,6 +71,8 @@ export class CheckFailed extends Error {
   readonly at: number;
   /** The lab's seed: the same test with it fails in the same way. */
   readonly seed: number;
+  /** Of a workload: what its failure needs, if repetitions of the test's steps have shown that. */
+  declare cause?: FailureCause;
 
   /** `check`: its name; `complaint`: what is wrong. */
   constructor(
@@ -92,18 +95,24 @@ function lastLines(text: string): readonly string[] {
   return lines.length === 1 && lines[0] === '' ? [] : lines;
 }
 
-/** A line or two for each check that failed or is undecided. */
+/**
+ * The lines of each check that failed or is undecided, with its cause.
+ * @internal
+ */
 export const failedChecks = (
-  checks: readonly {
+  checks: readonly (ExplainedCheck & {
     readonly name: string;
     readonly held: boolean;
     readonly detail: string;
     readonly undecided?: { readonly reason: string; readonly remedy: string };
-  }[],
+  })[],
 ): readonly string[] =>
   checks
     .filter((check) => !hasPassed(check))
-    .flatMap((check) => lastLines(`${check.undecided ? '? ' : ''}${check.name}: ${complaintOf(check)}`));
+    .flatMap((check) => [
+      ...lastLines(`${check.undecided ? '? ' : ''}${check.name}: ${complaintOf(check)}`),
+      ...causeLines(check).map((line) => `  ${line}`),
+    ]);
 
 const whereabouts = ({ now, seed }: FailurePlace): string => `at ${formatTime(now)}, seed ${seed}`;
 

@@ -7,7 +7,7 @@ import { type DoubtedRun, doubtLines, jsonOfCheck, traceAt } from '@netreel/lab'
 import { readTarget } from '@netreel/reach';
 import { StepReader, caveatsOfReplay, faultShape } from '@netreel/scenario';
 import { type Check, anomalyLines, checkNameOf } from '@netreel/views';
-import type { FaultStep } from '@netreel/world';
+import type { FaultStep, Scenario } from '@netreel/world';
 import type { Driver } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import { doubtAboutTest } from './evidence.js';
@@ -22,6 +22,7 @@ import { type PlannedLab, warn } from './options.js';
 import { TestSource, asWritten, knownIn } from './read-options.js';
 import type { Recording } from './recording.js';
 import { HEAD, Steps } from './steps.js';
+import { causeInTest } from './test-cause.js';
 import type { RunningTest } from './test-runner.js';
 import { type Trace, inMilliseconds } from './trace.js';
 import type { Fault } from './types/fault.js';
@@ -77,7 +78,7 @@ export class Lab implements AsyncDisposable {
       .map(({ name }) => this.host(name));
     this.steps = new Steps(driver);
     this.workloads = new Workloads(planned, driver, this.steps, {
-      errorOf: (check, plan, since) => this.errorOf(check, [plan], since),
+      errorOf: (check, plan, since, scenario) => this.errorOf(check, [plan], since, scenario),
       soFar: () => this.soFar(),
       faultEnds: () => [...this.faults.values()].filter((end) => end > driver.operator.now),
     });
@@ -313,12 +314,17 @@ export class Lab implements AsyncDisposable {
   }
 
   /** Notes and returns the error by which a check fails the test. `plans` are those of its workloads. */
-  private errorOf(judged: Check, plans: string[], since?: SimTime): CheckFailed {
+  private errorOf(judged: Check, plans: string[], since?: SimTime, scenario?: Scenario): CheckFailed {
     for (const plan of plans) this.mask.add(plan);
     const { redaction } = this.mask;
     const { anomaly, ...check } = jsonOfCheck(judged);
-    const lines = [check.detail, ...doubtLines(check), ...(anomaly ? anomalyLines(anomaly) : [])];
+    // No repetition has the test's own programs and Docker clients.
+    const isRepeatable = !this.isSearched && this.planned.images === undefined && this.lookedAt < NEVER;
+    const asked = isRepeatable && judged.state === 'failed' ? scenario : undefined;
+    const { cause, lines: why } = causeInTest(asked, this.driver.operator.resultsSoFar(), check, this.test.command);
+    const lines = [check.detail, ...doubtLines(check), ...(anomaly ? anomalyLines(anomaly) : []), ...why];
     const error = this.noted(new CheckFailed(check.name, redaction.mask(lines.join('\n    ')), this.place(since)));
+    if (cause !== undefined) error.cause = redaction.mask(cause);
     if (judged.state !== 'undecided') return error;
     const { anomaly: _anomaly, ...undecided } = judged;
     this.recording.noteUndecided(redaction.mask(undecided), error);

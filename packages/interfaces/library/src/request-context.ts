@@ -49,4 +49,4 @@ function setVariable(name: string, value: string): () => void {
 
 /** A library has no command of its own, so its lines begin with the bare name. */
 export const withPackageRunner = (lines: string): string =>
-  lines.replace(/(again {4})netreel /g, '$1npx --no netreel ');
+  lines.replace(/((?:again|cause) {4})netreel /g, '$1npx --no netreel ');

@@ -2,6 +2,7 @@
 
 import type { RequestContext, RunRequest } from '@netreel/requests';
 import { mustReplaceOnlyTheirKind, runReports } from '@netreel/reports';
+import { CAUSE_CHOICES } from '@netreel/trials';
 import type { Duration } from './duration.js';
 import {
   type Readers,
@@ -55,6 +56,8 @@ export interface ScenarioOptions extends ScenarioChoices, WorkerOptions {
   readonly maxHistory?: number | string;
   /** Also fails for what the verdict does not cover, such as a stand-in. */
   readonly strict?: boolean;
+  /** When a failed run is repeated to prove its cause. Default: `NETREEL_CAUSE`, else `auto`, which has a budget. */
+  readonly cause?: 'auto' | 'always' | 'never';
   /** A file for the page; for {@link runScenarios}, a folder. Reports are also written after a failure. */
   readonly html?: string;
   /** A folder for the plots. */
@@ -94,6 +97,7 @@ const SCENARIO_READERS = {
   mode: oneOf(['embedded', 'processes'] as const),
   maxHistory: bytes,
   strict: flag,
+  cause: oneOf(CAUSE_CHOICES),
   html: text,
   svg: text,
   junit: text,

@@ -2,7 +2,8 @@
 
 import { sharing } from '@netreel/share';
 import { openFile, runFile } from '@netreel/requests';
-import { resultJson } from '@netreel/reports';
+import { resultJson, whyLines } from '@netreel/reports';
+import type { FailureCause } from './types/cause.js';
 import { failedChecks } from './failures.js';
 import type { Measurement, Way, WorkloadFigures } from './measure.js';
 import { keepNewest } from './recording.js';
@@ -31,7 +32,10 @@ export interface ScenarioOutcome {
     readonly at?: number;
     readonly kind?: string;
     readonly container?: string;
+    readonly cause?: FailureCause;
   }[];
+  /** The command that finds the causes, if the budget did not suffice. */
+  readonly why?: string;
   /** In the order of the key `measure`. */
   readonly measures?: readonly Measurement[];
   readonly workloads?: readonly WorkloadFigures[];
@@ -60,6 +64,7 @@ export class ScenarioFailed extends Error {
       [
         `${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
         ...failedChecks(outcome.checks),
+        ...whyLines(outcome).map(withPackageRunner),
         withPackageRunner(`again    ${again}`),
         `look     npx --no netreel log ${outcome.run}`,
       ].join('\n  '),

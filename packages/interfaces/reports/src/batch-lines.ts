@@ -4,6 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type BatchResult, type Entry, type SweepResult, type Tally, isUndecided, labelOf } from '@netreel/requests';
 import { limitLine } from './limit-line.js';
 import { caveatLines } from './caveats.js';
+import { explanationLines } from './causes.js';
 import { measureLines } from './measure-lines.js';
 import { computingLines, failureLines, markOf, undecidedRemark } from './outcome.js';
 import { sweepLines } from './sweep/terminal.js';
@@ -40,6 +41,13 @@ export function sweepConclusion(result: SweepResult): string {
   ];
   return `${lines.join('\n').trimEnd()}\n\n${tallyLine(result)}`;
 }
+
+/** The causes of the first failure, under the name of its run. Empty if nothing is known. */
+export const batchExplanation = ({ entries }: Tally): string[] =>
+  entries.flatMap(({ ended, ...run }) => {
+    const lines = ended instanceof UserError ? [] : explanationLines(ended.outcome);
+    return lines.length === 0 ? [] : ['', `The first failure: ${labelOf(run)}`, ...lines];
+  });
 
 const tallyLine = ({ status, held, failed, errors, undecided, wallMs }: Tally): string =>
   `${markOf(status === EXIT.held)} ${held} held, ${failed} `

@@ -6,11 +6,12 @@ import { type HistorySummary, type SearchRecord, describeUndecidedRuns } from '@
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsOfFailure, stateOf } from '@netreel/views';
+import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, stateOf } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
 import { type PlottedResult, type ReplayedRun, outputOf } from '@netreel/requests';
 import { caveatSection } from './caveats.js';
+import { causeList } from './causes.js';
 import { faultHitSection } from './fault-hits.js';
 import { historyLines, playedRemark } from './history-lines.js';
 import { escaped, withCode } from './markup.js';
@@ -50,12 +51,12 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
   const judge = stepJudge(checks);
   const embedded = await embeddedConsole(paths, [outcome.run],
     { watch, mask: (data) => maskedConsole(data, redaction) });
-  const faults = shownFaults(results, embedded.faults);
+  const faults = shownFaults(results, embedded.faults, checks);
   const listed = (heading: string, some: readonly CheckOutcome[]): string => checkSection(heading, some, faults);
   return reportPage({ kind: 'run', name, verdict: verdicts[state], state: STATE_CLASSES[state],
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
-${listed('What failed', failed)}${listed('What is undecided', undecided)}
+${listed('What failed', failed)}${whySection(outcome)}${listed('What is undecided', undecided)}
 ${evidenceSection(outcome)}${faultHitSection(outcome.faults)}${caveatSection(outcome.caveats)}
 ${await plotSections({ ...report, faults })}
 <div id="console"></div>
@@ -75,6 +76,9 @@ function checkSection(heading: string, checks: readonly CheckOutcome[], faults: 
   const articles = checks.map((check) => failure(check, faults)).join('');
   return articles && `<section><h2>${heading}</h2>${articles}</section>`;
 }
+
+const whySection = ({ why }: Outcome): string =>
+  why === undefined ? '' : `<section><h2>To find the cause</h2><pre class="command">${escaped(why)}</pre></section>`;
 
 function evidenceSection({ checks }: Outcome): string {
   const lines = checks.flatMap(({ name, evidence }) => (evidence ? `${name}: ${evidence.text}` : []));
@@ -123,19 +127,19 @@ const KEY = '<p class="key"><span class="held"></span>command <span class="faile
 const STEP_HEADINGS = '<p class="line headings"><span class="number">step</span><span class="when">began</span>' +
   '<span class="when">ended</span>The terminal prints when a step has ended.</p>';
 
-/** A workload's check fails at its last read, long after the faults that its operations met. */
-function faultLines({ at, anomaly }: CheckOutcome, faults: readonly ShownFault[]): string[] {
-  if (anomaly?.faults?.length) return anomaly.faults.map(({ text, from }) => `Fault at ${shortTime(from)}: ${text}`);
-  if (at === undefined) return [];
-  const { active, last } = faultsOfFailure(faults, at);
-  return last === undefined ? active.map(({ text, from }) => `Active fault, since ${shortTime(from)}: ${text}`)
-    : [`No fault was active. The last one had ended ${shortTime(at - last.until)} earlier: ${last.text}`];
+/** What was merely active, for a check without a proved cause. A workload's check fails long after its faults. */
+function faultLines({ at, anomaly, cause }: CheckOutcome, faults: readonly ShownFault[]): string[] {
+  if (cause !== undefined) return [];
+  const active = anomaly?.faults?.length ? anomaly.faults : at === undefined ? [] : faultsAt(faults, at);
+  return active.map(({ text, from }) => `Active at that time, since ${shortTime(from)}: ${text}`);
 }
+
+const linkTo = (at: SimTime): string => `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
 
 function failure(check: CheckOutcome, faults: readonly ShownFault[] = []): string {
   const { name, detail, at, because = [], anomaly } = check;
   const state = stateOf(check);
-  const when = at === undefined ? '' : `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
+  const when = at === undefined ? '' : linkTo(at);
   const chain = because.length === 0 ? ''
     : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
   // The report's script draws the anomaly in place of its lines.
@@ -145,7 +149,7 @@ function failure(check: CheckOutcome, faults: readonly ShownFault[] = []): strin
     ...faultLines(check, faults).map((line) => `<p class="under">${escaped(line)}</p>`)].join('');
   const [classes, mark] = state === 'failed' ? ['', ''] : [` ${STATE_CLASSES[state]}`, `${CHECK_MARKS[state]} `];
   return `<article class="failure${classes}"><h3>${mark}${escaped(name)}${
-    when}</h3>${paragraphs}${operations}${chain}</article>`;
+    when}</h3>${paragraphs}${causeList(check, linkTo)}${operations}${chain}</article>`;
 }
 
 const OUTPUT_MAX = 4000;

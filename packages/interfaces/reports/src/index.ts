@@ -1,4 +1,5 @@
-export { batchConclusion, entryText, sweepConclusion } from './batch-lines.js';
+export { batchConclusion, batchExplanation, entryText, sweepConclusion } from './batch-lines.js';
+export { explanationLines, indentedCause, whyLines } from './causes.js';
 export { caveatLines, caveatSection } from './caveats.js';
 export { coverageWords, repeatLines } from './findings.js';
 export { cell, htmlTable } from './html-table.js';

@@ -1,7 +1,8 @@
 // Runs as JUnit XML: a suite for each scenario, and a test case for each check.
 
 import { type CheckOutcome, type Outcome, complaintOf, doubtLines } from '@netreel/lab';
-import { type CheckState, anomalyLines, describeCaveat, stateOf, summariseCaveats } from '@netreel/views';
+import { type CheckState, anomalyLines, causeLines, describeCaveat, stateOf, summariseCaveats } from '@netreel/views';
+import { whyLines } from './causes.js';
 import { type TestCase, type TestSuite, junitXml } from './junit.js';
 
 interface Ran {
@@ -34,7 +35,7 @@ function runSuite({ name, outcome, reproduce }: Ran): TestSuite {
   return {
     name,
     wallMs,
-    cases: checks.map((check) => caseOf(check, reproduce)),
+    cases: checks.map((check) => caseOf(check, [...whyLines(outcome), reproduce])),
     properties: [
       ...Object.entries({ run, seed, history }),
       ...caveats.map((caveat) => ['caveat', describeCaveat(caveat)] as const),
@@ -51,7 +52,7 @@ const ELEMENTS: Readonly<Record<CheckState, 'failure' | undefined>> = {
   skipped: 'failure',
 };
 
-function caseOf(check: CheckOutcome, reproduce: string): TestCase {
+function caseOf(check: CheckOutcome, commands: readonly string[]): TestCase {
   const { name, detail, anomaly, because = [] } = check;
   const element = ELEMENTS[stateOf(check)];
   if (element === undefined) return { name };
@@ -59,8 +60,9 @@ function caseOf(check: CheckOutcome, reproduce: string): TestCase {
     detail,
     ...(anomaly === undefined ? [] : anomalyLines(anomaly)),
     ...doubtLines(check),
+    ...causeLines(check),
     ...because.map((line) => `because ${line}`),
-    reproduce,
+    ...commands,
   ];
   return { name, text: lines.join('\n'), result: { element, message: complaintOf(check) } };
 }

@@ -17,6 +17,7 @@ import {
   rowOf,
   rowOfOutcome,
 } from '@netreel/requests';
+import { batchExplanation } from './batch-lines.js';
 import type { ReportedRun } from './html.js';
 import { limitLine } from './limit-line.js';
 import { type CsvOptions, writeCsv, writePlots, writeReport } from './report-files.js';
@@ -74,7 +75,7 @@ async function writeOfSweep(context: RequestContext, files: RunReportFiles, resu
   await writePlots(context, status, files.svg, async () => (await import('./sweep/plots.js')).sweepPlots(table));
   const search = limits.length === 0 ? undefined : { lines: limits.map(limitLine), hasPassed: status === EXIT.held };
   await writeReport(context, status, files.html, async () =>
-    (await import('./sweep/page.js')).sweepPage(table, search),
+    (await import('./sweep/page.js')).sweepPage(table, search, batchExplanation(result).join('\n').trim()),
   );
 }
 

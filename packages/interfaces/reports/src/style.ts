@@ -27,6 +27,9 @@ svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
 .key { color: var(--muted); font-size: 13px; } .key span { display: inline-block; width: 12px; height: 12px;
   border-radius: 2px; margin: 0 5px 0 14px; vertical-align: -1px; } .key span:first-child { margin-left: 0; }
 .key .held { background: var(--accent); } .key .failed { background: var(--bad); }
+svg rect.needed { fill: var(--bad); stroke: var(--bad); stroke-width: 2; }
+.cause { display: grid; grid-template-columns: max-content 1fr; gap: 2px 14px; margin: 10px 0; }
+.cause dt { font-weight: 600; } .cause dd { margin: 0; overflow-wrap: anywhere; }
 .key .fault { background: var(--warn); }
 .failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
   margin-bottom: 12px; overflow-wrap: anywhere; }

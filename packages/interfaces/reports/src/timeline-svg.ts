@@ -50,7 +50,7 @@ function command(result: StepResult, state: string, lanes: readonly string[], x:
     `rx="2"><title>${escaped(title)}</title></rect></a>`;
 }
 
-function band({ text, from, until }: ShownFault, lane: number, x: (at: SimTime) => number): string {
+function band({ text, from, until, isNeeded }: ShownFault, lane: number, x: (at: SimTime) => number): string {
   const when = from === until ? `at ${formatTime(from)}` : `${formatTime(from)} to ${formatTime(until)}`;
   const width = Math.max(LEAST_WIDTH, x(until) - x(from));
   const inside = width > 260;
@@ -58,8 +58,9 @@ function band({ text, from, until }: ShownFault, lane: number, x: (at: SimTime) 
   const beside = x(from) + width + 6;
   const place = inside ? `x="${x(from) + 8}"`
     : beside > WIDTH * 0.66 ? `x="${x(from) - 6}" text-anchor="end"` : `x="${beside}"`;
-  return `<text class="lane quiet" x="8" y="${middle(lane)}">fault</text>` +
-    `<rect class="fault" x="${x(from)}" y="${middle(lane) - 13}" width="${width}" height="18" rx="2">` +
+  return `<text class="lane quiet" x="8" y="${middle(lane)}">${isNeeded ? 'cause' : 'fault'}</text>` +
+    `<rect class="fault${isNeeded ? ' needed' : ''}" x="${x(from)}" y="${middle(lane) - 13}" width="${width}" ` +
+    'height="18" rx="2">' +
     `<title>${escaped(`${text}\n${when}`)}</title></rect>` +
     `<text class="note" ${place} y="${middle(lane)}">${escaped(shown)}</text>`;
 }

@@ -2,10 +2,18 @@
 
 import { EXIT, UserError, isDiskFull } from '@netreel/errors';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
-import { type Combination, type Variables, combinationsOf, uncachedCheckOf } from '@netreel/scenario';
+import {
+  type Combination,
+  type Variables,
+  combinationsOf,
+  readStoredScenario,
+  uncachedCheckOf,
+} from '@netreel/scenario';
 import { ReportRedaction } from '@netreel/share';
 import type { RequestContext } from '../context.js';
 import { hasToldOfFullDisk } from '../full-disk.js';
+import type { Tally } from './batch-result.js';
+import { hasFailedCheck, withRequestedCauses } from './causes.js';
 import type { FileRuns } from './file-runs.js';
 import { checkRelativeMeasures } from './relative-measures.js';
 import { reported, reproduceLine } from './reported.js';
@@ -47,6 +55,8 @@ export interface Entry extends RunHead {
   readonly requests?: readonly WorkloadRequests[];
   /** Set if the run gets a page and plots of its own. */
   readonly steps?: RunSteps;
+  /** Set if a check has failed. It returns `ended` with the causes. */
+  readonly explain?: () => Promise<RunResult>;
 }
 
 /** All are read before the first one starts, so that a file may be edited meanwhile. */
@@ -95,6 +105,8 @@ export interface BatchObserver<Result> {
   /** `total` grows while a limit is searched. */
   progress?(done: number, total: number): void;
   ran?(entry: Entry): void;
+  /** Gets the verdict, before the causes of the first failure are looked for. */
+  judged?(result: Result): void;
   /** Called before the reports are written. */
   ended?(result: Result): void;
 }
@@ -110,7 +122,7 @@ export interface BatchPlan<Result> {
 }
 
 /** A sweep takes the finished runs of an earlier attempt that did not get to its end. */
-export async function executeRuns<Result extends Parameters<RunReports['write']>[0]>(
+export async function executeRuns<Result extends Tally & Parameters<RunReports['write']>[0]>(
   context: RequestContext,
   { runs, plots, further, conclude }: BatchPlan<Result>,
   request: RunRequest,
@@ -152,10 +164,15 @@ export async function executeRuns<Result extends Parameters<RunReports['write']>
   // Reports with an error in the place of each further run would replace good ones.
   const full = errors.find(isDiskFull);
   if (full !== undefined) throw full;
-  const result = conclude(entries);
+  const isCutShort = errors.some(({ exit }) => exit === EXIT.interrupted || exit === EXIT.unreachable);
+  let result = conclude(entries);
+  observer.judged?.(result);
+  const first = isCutShort || result.status === EXIT.held ? undefined : entries.find(({ explain }) => explain);
+  const ended = await first?.explain!();
+  if (ended !== undefined && ended !== first!.ended)
+    result = { ...conclude(entries.with(entries.indexOf(first!), { ...first!, ended })), wallMs: result.wallMs };
   observer.ended?.(result);
   await reports.write(result);
-  const isCutShort = errors.some(({ exit }) => exit === EXIT.interrupted || exit === EXIT.unreachable);
   if (!isCutShort && !hasToldOfFullDisk(context)) checkpoint.clear();
   return result;
 }
@@ -173,7 +190,7 @@ async function execute(
   const { needsPlots, needsRequests } = request.reports;
   const results: PlottedResult[] = [];
   const requests: WorkloadRequests[] = [];
-  const ended = await runner
+  const ran = await runner
     .run(tasks.get(read)!, (progress) => {
       if (progress.type === 'notice') context.notice(`${labelOf(head)}: ${redaction.mask(progress.text)}`);
       if (progress.type !== 'step') return;
@@ -181,10 +198,19 @@ async function execute(
       if (needsRequests) requests.push(...requestsOf(progress.result, redaction));
     })
     .catch(redaction.rethrow)
-    .then((result) => reported(result, request, redaction), asUserError);
-  if (ended instanceof UserError) return { ...head, ended };
+    .catch(asUserError);
+  if (ran instanceof UserError) return { ...head, ended: ran };
+  const ended = reported(ran, request, redaction);
+  const explain = async (): Promise<RunResult> => {
+    const { name, text, lab } = task;
+    const stored = () => ({ scenario: { ...readStoredScenario(name, text, lab), lab }, text });
+    const masked = { ...context, notice: redaction.before(context.notice) };
+    const outcome = await withRequestedCauses(masked, stored, ran.outcome, request);
+    return outcome === ran.outcome ? ended : reported({ ...ran, outcome }, request, redaction);
+  };
   const choices = { ...request, vars: { ...request.vars, ...head.variables } };
-  const entry = { ...head, ended, requests, reproduce: reproduceLine(head.file, ended.outcome, choices, redaction) };
+  const reproduce = reproduceLine(head.file, ended.outcome, choices, redaction);
+  const entry = { ...head, ended, requests, reproduce, ...(hasFailedCheck(ran.outcome) && { explain }) };
   if (plots === 'pages') return { ...entry, steps: { name: task.name, lab: task.lab, results, redaction } };
   const distributions = results.flatMap(({ series }) => {
     if (series === undefined) return [];

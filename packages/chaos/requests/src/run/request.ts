@@ -4,6 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import type { RunObserver } from '@netreel/lab';
 import type { Variables } from '@netreel/scenario';
 import type { EngineVersion } from '@netreel/sim';
+import { type CauseChoice, causeChoiceOf } from '@netreel/trials';
 import type { Reports } from '../context.js';
 import type { OnOptions } from '../remote/submit.js';
 import type { BatchResult } from './batch-result.js';
@@ -28,6 +29,8 @@ export interface RunRequest extends LabChoices, OnOptions {
   readonly sweep?: Readonly<Record<string, string | readonly string[]>> | undefined;
   /** Every caveat makes a run fail. */
   readonly strict?: boolean | undefined;
+  /** When the causes of failed checks are looked for. Default: NETREEL_CAUSE, or `auto`. */
+  readonly cause?: CauseChoice | undefined;
   readonly parallel?: number | undefined;
   /** Files, folders and patterns that a batch leaves out. */
   readonly exclude?: readonly string[] | undefined;
@@ -46,7 +49,8 @@ export interface RunReports extends Reports<FileResult | SweepResult | BatchResu
   watchRun(): Promise<Pick<RunObserver, 'began' | 'committed'> | undefined>;
 }
 
-export function checkRequest({ maxHistory, mode }: RunRequest): void {
+export function checkRequest({ maxHistory, mode, cause }: RunRequest): void {
+  causeChoiceOf(cause);
   if (maxHistory !== undefined && mode !== 'processes') {
     throw new UserError(EXIT.wrong, '--max-history needs --mode processes');
   }

@@ -4,6 +4,7 @@ import { EXIT } from '@netreel/errors';
 import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
 import type { RunResult } from '@netreel/queue';
 import type { RequestContext } from '../context.js';
+import { withRequestedCauses } from './causes.js';
 import type { FileRuns } from './file-runs.js';
 import { checkRelativeMeasures } from './relative-measures.js';
 import { reported, reproduceLine } from './reported.js';
@@ -20,6 +21,8 @@ import {
 
 /** It gets masked results and notices. */
 export interface FileObserver extends Partial<Omit<RunObserver, 'began' | 'committed'>> {
+  /** Gets the verdict, before its causes are looked for. */
+  judged?(result: FileResult): void;
   /** Called before the reports are written. */
   ended?(result: FileResult): void;
 }
@@ -66,7 +69,7 @@ export async function runFile(
   const ended = reported(ran, request, redaction);
   // Steps may have fetched images that are newer than the lab.
   opened.share.chooseDate?.({ lab, text, mayAdvance: false, projectImages: [] });
-  const result: FileResult = {
+  const judged: FileResult = {
     kind: 'file',
     status: ended.outcome.verdict === 'held' ? EXIT.held : EXIT.failed,
     ended,
@@ -74,6 +77,11 @@ export async function runFile(
     steps: { name, lab, results, redaction },
     requests,
   };
+  observer.judged?.(judged);
+  const masked = { ...context, notice: redaction.before(context.notice) };
+  const outcome = await withRequestedCauses(masked, () => opened.first, ran.outcome, request);
+  const result =
+    outcome === ran.outcome ? judged : { ...judged, ended: reported({ ...ran, outcome }, request, redaction) };
   observer.ended?.(result);
   await reports.write(result);
   return result;

@@ -1,20 +1,16 @@
-// Runs the experiment in this thread, within a budget.
+// Runs the repetitions that the experiment asks for: in this thread and within a budget, or from a shared start.
 
-import { UserError } from '@netreel/errors';
-import type { Guests } from '@netreel/host';
-import { BrokenAssertion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import { threadCpuMs } from '../cpu-time.js';
-import { TrialRun } from '../trial.js';
 import { type Failed, type Proof, experiment } from './experiment.js';
-import { BROKEN, type Repetition, repetitionOf } from './repetition.js';
-import { type Variant, varied } from './variant.js';
+import { type RepeatedRun, repeat } from './repeat.js';
+import { SharedSetUp } from './shared-set-up.js';
 
-export interface ProofOptions {
-  /** The CPU time that all repetitions may take. Default: no limit. */
-  readonly budgetMs?: number | undefined;
-  /** For the repetitions of a stored run. */
-  readonly guests?: (() => Guests) | undefined;
+export interface Budget {
+  /** The CPU time that all repetitions may take. */
+  readonly cpuMs: number;
+  /** How long the run itself took. */
+  readonly runWallMs: number;
 }
 
 /** The CPU time of real programs counts only once they have ended, so the wall clock is a second limit. */
@@ -22,38 +18,44 @@ const WALL_PER_CPU = 3;
 const LOOK_EVERY_MS = 100;
 /** Beside one for each fault: the control, and those without any fault and without bugs. */
 const FIXED_REPETITIONS = 3;
+/** A shorter run is repeated sooner than another process starts. */
+const SHARED_FROM_MS = 3_000;
 
-/** A run with measured computing gets no cause, since its seed does not repeat it. */
-export function proveCauses(scenario: Scenario, failed: readonly Failed[], options: ProofOptions = {}): Proof {
-  if (scenario.lab.computing !== undefined) return { causes: [], isCutShort: false };
-  const { budgetMs = Infinity } = options;
+/** The seed of such a run does not repeat it. */
+const isMeasured = ({ lab }: Scenario): boolean => lab.computing !== undefined;
+const NO_PROOF: Proof = { causes: [], isCutShort: false };
+
+export function proveCauses(run: RepeatedRun, failed: readonly Failed[], budget?: Budget): Proof {
+  const { scenario } = run;
+  const { cpuMs = Infinity, runWallMs = 0 } = budget ?? {};
+  if (isMeasured(scenario)) return NO_PROOF;
+  if (runWallMs >= cpuMs * WALL_PER_CPU) return { causes: [], isCutShort: true };
   const spentMs = stopwatch();
   const faults = [...scenario.steps, ...(scenario.meanwhile ?? [])].filter(({ kind }) => kind === 'fault');
   const asking = experiment(scenario, failed);
   let step = asking.next();
   // A control that takes more than its share shows that the budget will not do.
-  for (let limitMs = budgetMs / (faults.length + FIXED_REPETITIONS); step.done !== true; limitMs = budgetMs)
-    step = asking.next(repeat(scenario, step.value, options, () => spentMs() >= limitMs));
+  for (let limitMs = cpuMs / (faults.length + FIXED_REPETITIONS); step.done !== true; limitMs = cpuMs)
+    step = asking.next(repeat(run, step.value, () => spentMs() >= limitMs));
   return step.value;
 }
 
-function repeat(
-  scenario: Scenario,
-  variant: Variant,
-  { guests }: ProofOptions,
-  isStopped: () => boolean,
-): Repetition | undefined {
-  let trial: TrialRun | undefined;
+/** Without a budget. The repetitions of a long run share what precedes its first fault. `text` is its file's. */
+export async function proveCausesFully(run: RepeatedRun, text: string, failed: readonly Failed[]): Promise<Proof> {
+  if (isMeasured(run.scenario)) return NO_PROOF;
+  const spentMs = stopwatch();
+  const asking = experiment(run.scenario, failed);
+  let step = asking.next();
+  let shared: SharedSetUp | undefined;
   try {
-    if (isStopped()) return undefined;
-    trial = new TrialRun(varied(scenario, variant), guests ? { guests: guests() } : {});
-    const run = trial.observeToEnd(isStopped);
-    return run && repetitionOf(trial.scenario, run, trial.world.until);
-  } catch (error) {
-    if (error instanceof BrokenAssertion || error instanceof UserError) return BROKEN;
-    throw error;
+    for (let isControl = true; step.done !== true; isControl = false) {
+      const repetition = (await shared?.repeat(step.value)) ?? repeat(run, step.value);
+      if (isControl && spentMs() >= SHARED_FROM_MS) shared = new SharedSetUp(run, text);
+      step = asking.next(repetition);
+    }
+    return step.value;
   } finally {
-    trial?.close();
+    await shared?.end();
   }
 }
 

@@ -11,10 +11,11 @@ import type { ReplayOptions } from '../command/replay/replay.js';
 import type { ServeOptions } from '../command/replay/serve.js';
 import type { StraceOptions } from '../command/replay/strace.js';
 import type { TraceOptions } from '../command/diagnose/trace.js';
+import type { WhyOptions } from '../command/replay/why.js';
 import type { WhyLostOptions } from '../command/diagnose/why-lost.js';
 import { ageMs, factor, inspectorPort, redis, seed } from './arguments.js';
 import { output } from './outputs.js';
-import { onRecordingBuild, trust, withBuild } from './recording-build.js';
+import { askingForTrust, onRecordingBuild, trust, withBuild } from './recording-build.js';
 import { withLogs, withServerOptions } from './real-engines.js';
 import { addCommand } from './traits.js';
 
@@ -161,13 +162,15 @@ function addStories(program: Command, context: CommandContext): void {
     .addOption(redis())
     .action(async (run: string, options) =>
       (await import('../command/replay/replay.js')).tailCommand(context, run, options));
-  addCommand(program, 'why', 'replay', { secrets: 'on-request' })
-    .argument('<run>').argument('<event>', 'node and sequence number, such as host1/123')
-    .description('show the chain of causes of a record')
+  addCommand(program, 'why', 'replay', { inDocker: true, secrets: 'on-request' })
+    .argument('<run>').argument('[event]', 'node and sequence number, such as host1/123')
+    .description("prove what a run's failed checks need, or show the chain of causes of a record")
     .addOption(redis())
     .option('--json', 'print JSON')
-    .action(async (run: string, event: string, options) =>
-      (await import('../command/replay/why.js')).whyCommand(context, run, event, options));
+    .addOption(trust())
+    .action(askingForTrust(async (run: string, event: string | undefined, options: WhyOptions) => (event === undefined
+      ? (await import('../command/replay/why-failed.js')).whyFailedCommand(context, run, options)
+      : (await import('../command/replay/why.js')).whyCommand(context, run, event, options))));
   addCommand(program, 'why-lost', 'diagnose', { inDocker: true, secrets: 'on-request' })
     .argument('<run>').argument('[packet...]', 'a filter, such as icmp and host 10.0.1.2')
     .description('explain lost packets and failed name lookups, flow by flow')

@@ -37,6 +37,8 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--svg <folder>', 'write each plot as an SVG file; for several files, into a subfolder for each run')
     .addOption(output('--junit <file>', 'write the checks as JUnit XML', 'junit'))
     .option('--strict', 'also fail for what the verdict does not cover, such as a stand-in')
+    .addOption(new Option('--cause <when>', 'repeat a failed run to prove its cause; auto does so within 10 s of ' +
+      'CPU time (default: NETREEL_CAUSE, else auto)').choices(['auto', 'always', 'never']))
     .action(async (files: string[], options: RunOptions) =>
       (await import('../command/experiment/run.js')).runCommand(context, files, options));
   addCommand(program, 'check', 'experiment', { runs: 'none' })

@@ -6,7 +6,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { WITHOUT_EVIDENCE, type DoubtedRun, type EvaluatedWorkload, evaluateWorkload } from '@netreel/lab';
 import { MINUTE, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { type Check, Measuring } from '@netreel/views';
-import type { CommandStep, Group, StepResult } from '@netreel/world';
+import type { CommandStep, Group, Scenario, StepResult } from '@netreel/world';
 import type { Driver } from '../driver.js';
 import { millisecondsOf } from '../duration.js';
 import type { Call, LabOperator } from '../lab-operator.js';
@@ -18,8 +18,11 @@ import { ClientsInTest } from './clients.js';
 import { type ReadWorkload, readWorkload } from './read-workload.js';
 
 interface WorkloadLab {
-  /** Notes a check that has not passed. `plan` may have passwords that it quotes. */
-  errorOf(check: Check, plan: string, since: SimTime): Error;
+  /**
+   * Notes a check that has not passed. `plan` may have passwords that it quotes. `scenario` has the workload's demands,
+   * if steps alone can repeat it.
+   */
+  errorOf(check: Check, plan: string, since: SimTime, scenario?: Scenario): Error;
   soFar(): DoubtedRun;
   faultEnds(): readonly SimTime[];
 }
@@ -214,8 +217,10 @@ export class Workloads {
     if (failure === undefined) return;
     this.hasFailed = true;
     this.close(workload);
-    const { plan, step, call } = workload;
-    throw this.lab.errorOf(failure, JSON.stringify(plan ?? step), call.startedAt);
+    const { plan, step, call, availability } = workload;
+    const hasFunctions = this.checked.some(({ functions }) => functions.size > 0);
+    const scenario = hasFunctions ? undefined : { ...this.operator.scenario, availability };
+    throw this.lab.errorOf(failure, JSON.stringify(plan ?? step), call.startedAt, scenario);
   }
 
   private close(workload: Workload): void {

@@ -1,10 +1,12 @@
 // Checks that failed or are undecided.
 
 import type { RunHead } from '@netreel/console';
-import { faultsOfFailure } from '@netreel/views/browser';
+import { causeRows, faultsAt } from '@netreel/views/browser';
 import { faultText } from '../view/faults.js';
 import { faults, go } from '../view/state.js';
-import { filled, seconds, t } from '../words/words.js';
+import { filled, t } from '../words/words.js';
+
+type Check = RunHead['checks'][number];
 
 interface CheckListProps {
   readonly title: string;
@@ -18,23 +20,20 @@ export function CheckList({ title, tone, checks }: CheckListProps) {
     <>
       <h2 class={tone}>{title}</h2>
       <ul>
-        {checks.map(({ name, detail, at, undecided, anomaly }) => (
-          <li key={name}>
+        {checks.map((check) => (
+          <li key={check.name}>
             <button
               class="plain"
               onClick={() => {
-                if (at !== undefined) go(at);
+                if (check.at !== undefined) go(check.at);
               }}
             >
-              {tone === 'warn' ? `? ${name}` : name}
+              {tone === 'warn' ? `? ${check.name}` : check.name}
             </button>
-            <small>{detail}</small>
-            {undecided && <Doubt {...undecided} />}
-            {anomaly?.faults?.length ? (
-              <small class="warn">{filled('activeFault', anomaly.faults.map(({ text }) => text).join('; '))}</small>
-            ) : (
-              at !== undefined && <FaultsAtFailure at={at} />
-            )}
+            <small>{check.detail}</small>
+            {check.undecided && <Doubt {...check.undecided} />}
+            <Cause check={check} />
+            {check.cause === undefined && <ActiveFaults check={check} />}
           </li>
         ))}
       </ul>
@@ -42,12 +41,40 @@ export function CheckList({ title, tone, checks }: CheckListProps) {
   );
 }
 
-function FaultsAtFailure({ at }: { readonly at: number }) {
-  const { active, last } = faultsOfFailure(faults.value, at);
-  if (last !== undefined) return <small>{filled('lastFault', faultText(last), seconds(at - last.until!))}</small>;
-  return active.length === 0 ? null : (
-    <small class="warn">{filled('activeFault', active.map(faultText).join('; '))}</small>
+const LABELS = {
+  'needs': 'causeNeeds',
+  'may need': 'causeMayNeed',
+  'and': 'causeAnd',
+  'or': 'causeOr',
+  'not needed': 'causeNotNeeded',
+  'because': 'causeBecause',
+} as const;
+
+function Cause({ check }: { readonly check: Check }) {
+  return (
+    <>
+      {causeRows(check).map(({ label, text, at }) => (
+        <small class="cause" key={label + text}>
+          <b>{t(LABELS[label])}</b>{' '}
+          {at === undefined ? (
+            text
+          ) : (
+            <button class="plain" onClick={() => go(at)}>
+              {text}
+            </button>
+          )}
+        </small>
+      ))}
+    </>
   );
+}
+
+/** They need not be the cause. A workload's check fails long after the faults that its operations met. */
+function ActiveFaults({ check: { anomaly, at } }: { readonly check: Check }) {
+  const active = anomaly?.faults?.length
+    ? anomaly.faults.map(({ text }) => text)
+    : (at === undefined ? [] : faultsAt(faults.value, at)).map(faultText);
+  return active.length === 0 ? null : <small class="warn">{filled('activeFault', active.join('; '))}</small>;
 }
 
 /** A sentence has its keys and commands in backticks. */

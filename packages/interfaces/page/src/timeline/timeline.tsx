@@ -5,6 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Density } from '@netreel/console';
 import { askOf, backend } from '../data/backend.js';
 import { type Colours, FONT, coloursOf, write } from '../map/drawing.js';
+import { isNeededFault } from '@netreel/views/browser';
 import { faultText } from '../view/faults.js';
 import { step } from './player.js';
 import { seen, zoomTime } from './span.js';
@@ -232,7 +233,11 @@ class DrawnTimeline {
                 ? colours.warn
                 : colours.bad,
         }))
-      : faults.value.map((each) => ({ ...each, text: faultText(each), colour: colours.warn }));
+      : faults.value.map((each) =>
+          isNeededFault(run.value!.checks, each.name, each.from)
+            ? { ...each, text: `${t('cause')}: ${faultText(each)}`, colour: colours.bad }
+            : { ...each, text: faultText(each), colour: colours.warn },
+        );
     for (const [place, bar] of bars.entries()) {
       const next = bars[place + 1]?.from ?? Infinity;
       const until = bar.until ?? run.value!.end;

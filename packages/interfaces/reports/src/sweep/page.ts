@@ -32,7 +32,7 @@ export interface SearchSummary {
   readonly hasPassed: boolean;
 }
 
-export async function sweepPage(results: SweepResults, search?: SearchSummary): Promise<string> {
+export async function sweepPage(results: SweepResults, search?: SearchSummary, cause = ''): Promise<string> {
   const { name, points, unfinished } = results;
   const rows = points.flatMap((point) => point.rows);
   const failed = rows.filter(({ verdict }) => verdict !== 'held');
@@ -68,7 +68,8 @@ export async function sweepPage(results: SweepResults, search?: SearchSummary): 
 <p class="key">${withCode(keyOf(results))}</p>
 ${pointTable(results)}</section>
 ${waysOfPoints(results)}
-${section('What failed', failed)}${section('What is undecided', undecided)}
+${section('What failed', failed)}${cause && `<section><h2>The cause</h2><pre>${escaped(cause)}</pre></section>`}
+${section('What is undecided', undecided)}
 <section><h2>Runs</h2>${runTable(results, rows)}</section>`,
   );
 }

@@ -40,7 +40,7 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
       ...(at === undefined ? {} : { at }),
       ...(anomaly.operations.length > 0 && {
         anomaly: {
-          ...withFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
+          ...withConcurrentFaults(anomaly, suspectsOf(result!, results, doubt !== undefined), scenario, results),
           ...(judged && { operationCount: judged.history.operations.length }),
         },
       }),
@@ -103,7 +103,8 @@ const suspectsOf = (workload: StepResult, results: readonly StepResult[], isUnde
     ),
   );
 
-function withFaults(
+/** Adds what happened at the time of its operations. Only repetitions show which of that is a cause. */
+function withConcurrentFaults(
   anomaly: Anomaly,
   suspects: ReadonlySet<number>,
   scenario: Scenario,
@@ -133,6 +134,6 @@ function withFaults(
   // The earliest ones within the anomaly's time matter most: a final read may come long after the loss.
   const surplus = Math.max(0, faults.length - FAULTS_MAX);
   const skipped = Math.min(surplus, faults.filter(({ until }) => until < first).length);
-  const others = anomaly.others?.map((each) => withFaults(each, suspects, scenario, results));
+  const others = anomaly.others?.map((each) => withConcurrentFaults(each, suspects, scenario, results));
   return { ...anomaly, faults: faults.slice(skipped, skipped + FAULTS_MAX), ...(others && { others }) };
 }

@@ -10,7 +10,7 @@ import {
   runBatch,
   runSweep,
 } from '@netreel/requests';
-import { batchConclusion, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
+import { batchConclusion, batchExplanation, batchJson, entryText, sweepConclusion, sweepJson } from '@netreel/reports';
 import { ProgressLine, bar } from '../../report/progress.js';
 import type { CommandContext } from '../context.js';
 import { interruptible } from '../signals.js';
@@ -65,8 +65,9 @@ class BatchPrinter {
   ): BatchObserver<Result> {
     return {
       progress: (done, total) => this.line.show(() => `${bar(done / total)} ${done}/${total} ${noun}`),
+      judged: (result) => this.print(conclusionOf(result)),
       ended: (result) => {
-        this.print(conclusionOf(result));
+        for (const line of batchExplanation(result)) this.print(line);
         if (this.isJson) this.context.json(jsonOf(result));
         this.context.exit(result.status);
       },

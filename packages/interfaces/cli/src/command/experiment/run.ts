@@ -5,7 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import type { Variables } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import { type FileRuns, type RunRequest, openFile, runFile, stepCountOf } from '@netreel/requests';
-import { type RunReportFiles, resultJson, runReports } from '@netreel/reports';
+import { type RunReportFiles, explanationLines, resultJson, runReports } from '@netreel/reports';
 import { stepPrinter } from '../../report/steps.js';
 import type { CommandContext } from '../context.js';
 import { interruptible } from '../signals.js';
@@ -61,11 +61,15 @@ async function printRun(context: CommandContext, opened: FileRuns, request: RunR
   const steps = stepPrinter(context, stepCountOf(opened.first.scenario), json);
   await runFile(interruptible(context), opened, request, {
     ...steps,
-    ended({ ended, reproduce, status }) {
+    judged({ ended, reproduce }) {
       const { outcome, worker, store } = ended;
       write(`${steps.summary(outcome, reproduce).join('\n')}\n`);
       if (worker !== undefined) write(`worker   ${worker}\n`);
       if (store !== undefined) write(`store    ${store}\n`);
+    },
+    ended({ ended, status }) {
+      const lines = explanationLines(ended.outcome);
+      if (lines.length > 0) write(`\n${lines.join('\n')}\n`);
       if (json) context.json({ ...resultJson(ended), steps: steps.outputs() });
       context.exit(status);
     },

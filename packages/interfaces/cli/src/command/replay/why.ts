@@ -5,8 +5,10 @@ import { type JournalChoice, causesOf, openRun, withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from '../context.js';
 
+export type WhyOptions = JournalChoice & { readonly json?: boolean };
+
 export async function whyCommand(context: CommandContext, reference: string, event: string,
-  options: JournalChoice & { json?: boolean }): Promise<void> {
+  options: WhyOptions): Promise<void> {
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const { lab, seeker } = await openRun(context.paths, journal, run);
     const chain = await causesOf(lab, seeker, eventOf(lab, event));

@@ -1,0 +1,57 @@
+// Gives the failed checks of a recorded run their causes, after its verdict.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Outcome, type Paths, netreelLine, runWords } from '@netreel/lab';
+import { fileJournal } from '@netreel/runtime';
+import { CAUSE_BUDGET_MS, type Proof, causeChoiceOf, proveCauses, proveCausesFully } from '@netreel/trials';
+import { conclusionOf } from '@netreel/views';
+import type { Scenario } from '@netreel/world';
+import type { RequestContext } from '../context.js';
+import type { RunRequest } from './request.js';
+
+export const hasFailedCheck = ({ checks }: Outcome): boolean => conclusionOf(checks).failed.length > 0;
+
+/** `outcome` and the result are not masked. Nothing that goes wrong here changes the verdict. */
+export async function withRequestedCauses(
+  { paths, notice }: RequestContext,
+  read: () => { readonly scenario: Scenario; readonly text: string },
+  outcome: Outcome,
+  request: Pick<RunRequest, 'cause' | 'on'>,
+): Promise<Outcome> {
+  const choice = causeChoiceOf(request.cause);
+  if (choice === 'never' || !hasFailedCheck(outcome)) return outcome;
+  // Whoever sends runs to workers wants no lab on this machine.
+  const budget = { cpuMs: request.on === undefined ? CAUSE_BUDGET_MS : 0, runWallMs: outcome.wallMs };
+  let explained = outcome;
+  try {
+    const [{ scenario, text }, { failed }] = [read(), conclusionOf(outcome.checks)];
+    const proof =
+      choice === 'auto'
+        ? proveCauses({ scenario }, failed, budget)
+        : await proveCausesFully({ scenario }, text, failed);
+    explained = withProof(outcome, proof);
+    await keepCauses(paths, explained);
+  } catch (error) {
+    notice(`the search for the cause broke off: ${(error as Error).message}`);
+  }
+  return explained;
+}
+
+/** `causes` are in the order of the failed checks. */
+export function withProof(outcome: Outcome, { causes, isCutShort }: Proof): Outcome {
+  const { failed } = conclusionOf(outcome.checks);
+  const checks = outcome.checks.map((check) => {
+    const cause = causes[failed.indexOf(check)];
+    return cause === undefined ? check : { ...check, cause };
+  });
+  return { ...outcome, checks, ...(isCutShort && { why: netreelLine('why', ...runWords(outcome.run)) }) };
+}
+
+/** The console reads them from the run's summary. A run that lies elsewhere stays as it is. */
+export async function keepCauses(paths: Paths, { why: _why, ...outcome }: Outcome): Promise<void> {
+  const isExplained = outcome.checks.some(({ cause }) => cause !== undefined);
+  if (!isExplained || !existsSync(join(paths.runs, `${outcome.run}.reel`))) return;
+  const journal = fileJournal(paths.runs);
+  await journal.finish(outcome.run, outcome as never).finally(() => journal.close());
+}

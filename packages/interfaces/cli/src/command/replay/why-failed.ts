@@ -1,0 +1,23 @@
+// netreel why RUN: what the run's failed checks need, proved by repeating it.
+
+import { indentedCause } from '@netreel/reports';
+import { explainRun } from '@netreel/requests';
+import { visible } from '@netreel/text';
+import { conclusionOf } from '@netreel/views';
+import type { CommandContext } from '../context.js';
+import type { WhyOptions } from './why.js';
+
+const UNREPRODUCED = '      no cause is known, since a repetition of the run does not fail this check at that time';
+const NOTHING_NEEDED = '      it needs no fault, no known bug of Docker, and none of the last commands';
+
+export async function whyFailedCommand(context: CommandContext, reference: string, options: WhyOptions): Promise<void> {
+  const { run, checks } = await explainRun(context, reference, options);
+  const { failed } = conclusionOf(checks);
+  if (options.json === true) return context.json({ run, checks: failed });
+  const lines = failed.flatMap((check) => {
+    const { name, detail, cause } = check;
+    const remark = cause === undefined ? [UNREPRODUCED] : cause.suspects.length === 0 ? [NOTHING_NEEDED] : [];
+    return [`✗ ${visible(`${name}: ${detail}`)}`, ...remark, ...indentedCause(check)];
+  });
+  context.out(`${failed.length === 0 ? `no check of ${run} has failed` : lines.join('\n')}\n`);
+}
