@@ -33,7 +33,7 @@ it('shows one masked cause after the verdict, in JSON, in JUnit and on the page'
   const [junit, page] = ['lab.xml', 'lab.html'].map((name) => readFileSync(join(home, name), 'utf8'));
   expect(status).toBe(1);
   expect(stderr.split(/^history .*$/m)[1]).toMatch(NEEDS_CUT);
-  expect(lastObject<Outcome>(stdout).checks.filter(({ cause }) => cause)).toMatchObject([
+  expect(lastObject<Outcome>({ status, stdout, stderr }).checks.filter(({ cause }) => cause)).toMatchObject([
     { held: false, cause: { faults: ['cut'], or: [], bugs: [] }, mechanism: { kind: 'unreachable' } },
   ]);
   expect(junit).toMatch(/needs +cable cut.*\nnot needed +lag\nbecause /);
@@ -77,7 +77,7 @@ ${AVAILABLE}`);
 
 it('narrows a replay to a harmful window, and gives its date', async () => {
   const rows = ['10:00:00Z,0', '10:00:02Z,100', '10:00:03Z,0', '10:00:09Z,0'].map((row) => `2026-03-03T${row}`);
-  writeFileSync(join(home, 'past.csv'), `time,loss_percent\n${rows.join('\n')}\n`);
+  writeFileSync(join(home, 'past.csv'), `time,loss (%)\n${rows.join('\n')}\n`);
   const { stdout } = await run(`${WEB}  - fault: { id: past, replay: past.csv, from: host2, to: host1 }\n${AVAILABLE}`);
   expect(stdout).toMatch(/needs +past, from 2\.\d+ s to 2\.\d+ s, recorded at 2026-03-03T10:00:02/);
 });

@@ -1,7 +1,7 @@
 // Generated scenarios and tests with harmful and harmless faults: the cause has exactly the harmful ones.
 // docs/about/validation.md has the figures of all cases.
 
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   CheckFailed,
@@ -28,7 +28,6 @@ beforeEach(() => {
 });
 
 function expectPlanted({ cause, mechanism }: Explained, plan: Planted): void {
-  appendFileSync('/tmp/cause-planted.log', JSON.stringify([plan.lab.seed, plan.check, plan.faults.filter(({fault}) => plan.sets.flat().includes(fault.id!)).map(({fault}) => fault), plan.sets, cause && [cause.faults, cause.or, cause.bugs, cause.isUndecided], mechanism]) + '\n');
   const sorted = (sets: Planted['sets']): string[] => sets.map((set) => String(set.toSorted())).sort();
   expect(cause).toMatchObject({ bugs: [] });
   expect([sorted([cause!.faults, ...cause!.or]), cause!.isUndecided]).toEqual([sorted(plan.sets), undefined]);

@@ -1,8 +1,8 @@
 // Draws a small system with faults whose effect on its one check is known: some fail it, and the others are harmless.
 
+import { RandomStream } from '../../../packages/base/sim/src/index.js';
 import type { Fault, LabOptions, WorkloadOptions } from '../../../packages/interfaces/library/src/index.js';
 import type { MechanismKind } from '../../../packages/cluster/views/src/index.js';
-import { randomOf } from '../../support/random-lab.cjs';
 
 type Command = readonly [host: string, line: string];
 
@@ -77,13 +77,14 @@ const HARMLESS: readonly Fault[] = [
 
 /** With `image`, a real web server of that image does the work. */
 export function planted(seed: number, image?: string): Planted {
-  const random = randomOf(seed);
-  const check = random.pick<Planted['check']>(
+  const random = new RandomStream(seed, 'planted');
+  const pick = <T>(items: readonly T[]): T => items[random.below(items.length)]!;
+  const check = pick<Planted['check']>(
     image === undefined ? ['availability', 'availability', 'measure', 'writes'] : ['availability', 'measure'],
   );
-  const { sets, mechanisms } = random.pick(check === 'writes' ? OF_WRITES : OF_REQUESTS);
+  const { sets, mechanisms } = pick(check === 'writes' ? OF_WRITES : OF_REQUESTS);
   const harmAtMs = 1_200 + 100 * random.below(10);
-  const harmless = new Set(Array.from({ length: 1 + random.below(3) }, () => random.pick(HARMLESS)));
+  const harmless = new Set(Array.from({ length: 1 + random.below(3) }, () => pick(HARMLESS)));
   const timed = [
     ...sets.flatMap((set, place) => set.map((fault) => ({ atMs: harmAtMs + 2_000 * place, fault }))),
     ...[...harmless].map((fault) => ({ atMs: 500 + 100 * random.below(35), fault })),
@@ -109,7 +110,7 @@ const COUNTER: Pick<Planted, 'setUp' | 'workload'> = {
   workload: {
     name: 'users',
     from: 'client',
-    for: WORK_MS / 1_000 + 's',
+    for: `${WORK_MS}ms`,
     clients: 2,
     increment: 'redis-cli -h host1 incr visits',
     read: 'redis-cli -h host1 incrby visits 0',
@@ -125,6 +126,6 @@ function webServer(image: string | undefined, isInContainer: boolean): Pick<Plan
       ['host2', 'docker run -dit --name client busybox'],
       ['host2', 'sleep 1; curl -s http://host1/'],
     ],
-    workload: { name: 'users', from, to: 'http://host1/', rate: '10/s', for: WORK_MS / 1_000 + 's', timeout: '500ms' },
+    workload: { name: 'users', from, to: 'http://host1/', rate: '10/s', for: `${WORK_MS}ms`, timeout: '500ms' },
   };
 }

@@ -20,6 +20,12 @@ steps:
   - { at: 11s, host2: "wget -T 4 -qO- http://192.168.65.11/" }
   - { at: 10m, host1: "true" }
 `;
+const TWO_FAULTS = `hosts: 2
+steps:
+  - fault: { id: lag, delay: 1ms, from: host2 }
+  - fault: { id: loss, loss: 100%, from: host2, for: 2s }
+  - { host2: ping -c 4 host1, expect: { stdout: 4 packets received } }
+`;
 const SHORT = `hosts: 2
 steps:
   - host1: docker run -d --name db -p 6379:6379 redis:7
@@ -59,10 +65,10 @@ measure:
 `;
 
 /** Runs a scenario's text or file, shows its page, and returns what the terminal has printed. */
-async function shown(scenario: string): Promise<string> {
+async function shown(scenario: string, ...words: string[]): Promise<string> {
   const file = scenario.includes('\n') ? join(home, 'lab.yaml') : join(ROOT, scenario);
   if (scenario.includes('\n')) writeFileSync(file, scenario);
-  const { stdout } = await netreel(['run', file, '--html', join(home, 'page.html')], { home });
+  const { stdout } = await netreel(['run', file, '--html', join(home, 'page.html'), ...words], { home });
   await tab.visit(join(home, 'page.html'));
   return stdout;
 }
@@ -88,12 +94,11 @@ inBrowser('the page of a run with faults', () => {
     await see('.inspector', /Faults.*No active faults\./);
   });
 
-  it('names the fault under which a check failed, or says that none was active', async () => {
+  it('says what was active, if no cause was looked for', async () => {
     expect(await texts('.failure .under')).toEqual([
-      expect.stringMatching(/^No fault was active\. The last one had ended 3\.\d+ s earlier: host2 to host1: loses/),
-      expect.stringMatching(/^Active fault, since 10\.000 s: host1 to host2: loses all/),
+      expect.stringMatching(/^Active at that time, since 10\.000 s: host1 to host2: loses all/),
     ]);
-    await see('.inspector li', /192\.168\.65\.11.*Under the fault: partition host1 \| host2/);
+    await see('.inspector li', /192\.168\.65\.11.*Active at that time: partition host1 \| host2/);
   });
 
   it('has the beginning and the end of each step, under headings', async () => {
@@ -103,6 +108,19 @@ inBrowser('the page of a run with faults', () => {
 
   it('has room for its last tick', async () => {
     expect([(await texts('.timeline .tick')).at(-1), await cutOff()]).toEqual(['10 min', []]);
+  });
+});
+
+inBrowser('the page of a failure with a cause', () => {
+  it('names the fault that it needs, and not the one that was active', async () => {
+    await shown(TWO_FAULTS, '--cause', 'always');
+    expect((await texts('.failure dd')).slice(0, 2)).toEqual([expect.stringMatching(/^loss, at .*: passes\)/), 'lag']);
+    expect([await texts('.failure .under'), await texts('.timeline .needed title')]).toEqual([
+      [],
+      [expect.stringContaining('loses all')],
+    ]);
+    await see('.inspector li', /needs loss, at .*not needed lag/);
+    await tab.expectAccessible();
   });
 });
 
@@ -120,7 +138,7 @@ inBrowser('the page of a workload', () => {
     const [, read, acknowledged] = /returned (\d+), but (\d+) increments/.exec(await shown(COUNTER))!.map(Number);
     const lost = acknowledged! - read!;
     await see('p.lost', `Lost: ${lost} of ${acknowledged} acknowledged writes.`);
-    await see('.failure .under', 'Fault at 10.000 s: on host1: no power');
+    await see('.failure .under', 'Active at that time, since 10.000 s: on host1: no power');
     const marked = await texts('.bar.lost title');
     expect(marked).toEqual(Array(lost).fill(expect.stringMatching(/^increment\n9\.\d+ – 9\.\d+ s$/)));
     await see('figcaption', /An excerpt: \d+ of \d+ operations/);

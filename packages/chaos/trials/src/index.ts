@@ -1,6 +1,6 @@
 export { CAUSE_BUDGET_MS, CAUSE_CHOICES, type CauseChoice, causeChoiceOf } from './cause/choice.js';
-export { OTHER_SEEDS, type Proof, SEED_STEP } from './cause/experiment.js';
-export { proveCauses, proveCausesFully } from './cause/prove.js';
+export { OTHER_SEEDS, SEED_STEP } from './cause/experiment.js';
+export { type Proof, proveCauses, proveCausesFully } from './cause/prove.js';
 export { Deadline } from './deadline.js';
 export { type FaultSpan, faultSpanOf, longestWait } from './fault-span.js';
 export type { Job, Report } from './job.js';

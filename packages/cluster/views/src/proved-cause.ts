@@ -1,5 +1,7 @@
 // What a failed check needs, as repetitions of its run have shown, and the rows in which every report says so.
 
+import type { Mechanism } from './mechanism.js';
+
 /** The key `cause` of a failed check. */
 export interface ProvedCause {
   /** The ids of a smallest set of faults with which the check fails. Empty if it fails without any. */
@@ -46,9 +48,12 @@ export interface CauseRow {
   readonly at?: number;
 }
 
+/** The keys that a failed check gains after the verdict. */
 export interface ExplainedCheck {
-  readonly cause?: ProvedCause | undefined;
-  readonly mechanism?: { readonly text: string } | undefined;
+  /** What it needs to fail, if repetitions of the run have shown that. */
+  readonly cause?: ProvedCause;
+  /** How it came to fail, where the history shows that. */
+  readonly mechanism?: Omit<Mechanism, 'text'> & { readonly text: string };
 }
 
 const LABEL_COLUMNS = 12;

@@ -4,7 +4,7 @@
 import { complaintOf } from '@netreel/lab';
 import { formatTime } from '@netreel/sim';
 import { type ExplainedCheck, causeLines, hasPassed } from '@netreel/views';
-import type { FailureCause } from './types/cause.js';
+import type { FailureCause, FailureMechanism } from './types/cause.js';
 
 /** The result of a command line. */
 export interface Result {
@@ -72,7 +72,9 @@ export class CheckFailed extends Error {
   /** The lab's seed: the same test with it fails in the same way. */
   readonly seed: number;
   /** Of a workload: what its failure needs, if repetitions of the test's steps have shown that. */
-  declare cause?: FailureCause;
+  declare readonly cause?: FailureCause;
+  /** With a cause: how the failure came about, where the history shows that. */
+  declare readonly mechanism?: FailureMechanism;
 
   /** `check`: its name; `complaint`: what is wrong. */
   constructor(

@@ -1,5 +1,6 @@
 // One host of a test's lab.
 
+import { EXIT, UserError } from '@netreel/errors';
 import type { Duration } from './duration.js';
 import type { CommandFailed, Result } from './failures.js';
 
@@ -73,4 +74,9 @@ export class Host {
       TESTCONTAINERS_HOST_OVERRIDE: '127.0.0.1',
     };
   }
+}
+
+/** @internal */
+export function mustHaveDocker(host: string): void {
+  if (host === 'router') throw new UserError(EXIT.wrong, 'the router is a machine without Docker; use a host');
 }

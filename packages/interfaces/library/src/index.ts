@@ -18,7 +18,7 @@ export { startLab } from './start-lab.js';
 export type { CommandOptions, Host } from './host.js';
 export type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 export type { Lab } from './lab.js';
-export type { FailureCause } from './types/cause.js';
+export type { FailureCause, FailureMechanism } from './types/cause.js';
 export type { Fault, Names, Share } from './types/fault.js';
 export type { CommandElsewhere, CommandTemplate, TestCommands } from './types/commands.js';
 export type { Distribution, LabOptions, TimeDistribution } from './types/lab.js';

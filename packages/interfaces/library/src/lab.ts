@@ -14,7 +14,7 @@ import { doubtAboutTest } from './evidence.js';
 import { FailureMask } from './failure-mask.js';
 import { CheckFailed, CommandFailed, type FailurePlace, type Result } from './failures.js';
 import type { HistoryOperation } from './history.js';
-import { type CommandOptions, Host } from './host.js';
+import { type CommandOptions, Host, mustHaveDocker } from './host.js';
 import { askedCheck } from './lab-check.js';
 import type { CheckName, HeldFault, OwnCheck, Patience } from './lab-types.js';
 import { type Measurement, type Measures, type WorkloadFigures, measureSoFar } from './measure.js';
@@ -321,10 +321,10 @@ export class Lab implements AsyncDisposable {
     // No repetition has the test's own programs and Docker clients.
     const isRepeatable = !this.isSearched && this.planned.images === undefined && this.lookedAt < NEVER;
     const asked = isRepeatable && judged.state === 'failed' ? scenario : undefined;
-    const { cause, lines: why } = causeInTest(asked, this.driver.operator.resultsSoFar(), check, this.test.command);
+    const { lines: why, ...explained } = causeInTest(asked, this.soFar().results, check, this.test.command);
     const lines = [check.detail, ...doubtLines(check), ...(anomaly ? anomalyLines(anomaly) : []), ...why];
     const error = this.noted(new CheckFailed(check.name, redaction.mask(lines.join('\n    ')), this.place(since)));
-    if (cause !== undefined) error.cause = redaction.mask(cause);
+    Object.assign(error, redaction.mask(explained));
     if (judged.state !== 'undecided') return error;
     const { anomaly: _anomaly, ...undecided } = judged;
     this.recording.noteUndecided(redaction.mask(undecided), error);
@@ -397,8 +397,4 @@ export class Lab implements AsyncDisposable {
   private mustLive(): void {
     if (this.driver.isClosed) throw new UserError(EXIT.wrong, 'the lab has ended');
   }
-}
-
-function mustHaveDocker(host: string): void {
-  if (host === 'router') throw new UserError(EXIT.wrong, 'the router is a machine without Docker; use a host');
 }

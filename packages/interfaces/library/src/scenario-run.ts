@@ -1,9 +1,10 @@
 // A scenario file as a test.
 
+import type { Outcome } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { openFile, runFile } from '@netreel/requests';
 import { resultJson, whyLines } from '@netreel/reports';
-import type { FailureCause } from './types/cause.js';
+import type { FailureCause, FailureMechanism } from './types/cause.js';
 import { failedChecks } from './failures.js';
 import type { Measurement, Way, WorkloadFigures } from './measure.js';
 import { keepNewest } from './recording.js';
@@ -33,6 +34,7 @@ export interface ScenarioOutcome {
     readonly kind?: string;
     readonly container?: string;
     readonly cause?: FailureCause;
+    readonly mechanism?: FailureMechanism;
   }[];
   /** The command that finds the causes, if the budget did not suffice. */
   readonly why?: string;
@@ -63,7 +65,7 @@ export class ScenarioFailed extends Error {
     super(
       [
         `${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
-        ...failedChecks(outcome.checks),
+        ...failedChecks(outcome.checks as Outcome['checks']),
         ...whyLines(outcome).map(withPackageRunner),
         withPackageRunner(`again    ${again}`),
         `look     npx --no netreel log ${outcome.run}`,

@@ -3,12 +3,12 @@
 import type { CheckOutcome } from '@netreel/lab';
 import { NEVER } from '@netreel/sim';
 import { CAUSE_BUDGET_MS, causeChoiceOf, proveCauses } from '@netreel/trials';
-import { type ProvedCause, causeLines } from '@netreel/views';
+import { type ExplainedCheck, causeLines } from '@netreel/views';
 import type { Scenario, Step, StepResult } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
 
 /**
- * Without a scenario there is none. Nothing that goes wrong here replaces the test's own failure. `again` runs the test.
+ * Without a scenario there is none. No error here replaces the failure of the test, which `again` runs.
  * @internal
  */
 export function causeInTest(
@@ -16,17 +16,17 @@ export function causeInTest(
   results: readonly StepResult[],
   check: CheckOutcome,
   again: string,
-): { readonly cause?: ProvedCause | undefined; readonly lines: readonly string[] } {
+): ExplainedCheck & { readonly lines: readonly string[] } {
   try {
     const choice = causeChoiceOf();
     if (scenario === undefined || choice === 'never') return { lines: [] };
     const budget = choice === 'auto' ? { cpuMs: CAUSE_BUDGET_MS, runWallMs: 0 } : undefined;
     const timed = { ...scenario, thinkTimeNs: 0, steps: timedSteps(scenario, results) };
-    const { causes, isCutShort } = proveCauses({ scenario: timed, home: nearestPlaces().home }, [check], budget);
+    const { explained, isCutShort } = proveCauses({ scenario: timed, home: nearestPlaces().home }, [check], budget);
     const rest = isCutShort
       ? [`to find the cause: NETREEL_CAUSE=always NETREEL_SEED=${scenario.lab.seed} ${again}`]
       : [];
-    return { cause: causes[0], lines: [...causeLines({ cause: causes[0] }), ...rest] };
+    return { ...explained[0], lines: [...causeLines(explained[0] ?? {}), ...rest] };
   } catch (error) {
     return { lines: [`the search for the cause broke off: ${(error as Error).message}`] };
   }

@@ -2,7 +2,7 @@
 
 import { writeDuration } from '@netreel/sim';
 import type { Anomaly, Doubt, Evidence } from '@netreel/checkers';
-import type { CaveatGroup, FaultHits, Figures, ProvedCause, StartFailure } from '@netreel/views';
+import type { CaveatGroup, ExplainedCheck, FaultHits, Figures, StartFailure } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 /** `unfinished`: not every step ended. The others are the keys of a scenario that ask for a check. */
@@ -10,7 +10,7 @@ export type FailureKind = StartFailure | 'unfinished' | 'step' | 'workload' | 'a
   | 'never' | 'sometimes' | 'measure';
 
 /** A check as JSON. `jsonOfCheck` writes it. */
-export interface CheckOutcome {
+export interface CheckOutcome extends ExplainedCheck {
   readonly name: string;
   /** With `undecided` and `skipped`, the JSON of its state. Read them by `stateOf`. */
   readonly held: boolean;
@@ -27,8 +27,6 @@ export interface CheckOutcome {
   readonly at?: number;
   /** What led there, the last first: `NODE/SEQUENCE what happened`. */
   readonly because?: readonly string[];
-  /** What it needs to fail, if repetitions of the run have shown that. */
-  readonly cause?: ProvedCause;
   /** For the check of a workload: the operations that contradict each other. */
   readonly anomaly?: Anomaly;
   /** For the availability of a test service: too many of its runs have failed. */

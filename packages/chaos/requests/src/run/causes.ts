@@ -38,13 +38,10 @@ export async function withRequestedCauses(
   return explained;
 }
 
-/** `causes` are in the order of the failed checks. */
-export function withProof(outcome: Outcome, { causes, isCutShort }: Proof): Outcome {
+/** The proof is of the outcome's failed checks. */
+export function withProof(outcome: Outcome, { explained, isCutShort }: Proof): Outcome {
   const { failed } = conclusionOf(outcome.checks);
-  const checks = outcome.checks.map((check) => {
-    const cause = causes[failed.indexOf(check)];
-    return cause === undefined ? check : { ...check, cause };
-  });
+  const checks = outcome.checks.map((check) => ({ ...check, ...explained[failed.indexOf(check)] }));
   return { ...outcome, checks, ...(isCutShort && { why: netreelLine('why', ...runWords(outcome.run)) }) };
 }
 

@@ -5,8 +5,8 @@ import { type Replayed, describeFaults } from '@netreel/host';
 import { type CheckOutcome, stepNameOf } from '@netreel/lab';
 import { shortestSpan } from '@netreel/schedules';
 import { MILLISECOND, type Quirk, type QuirkName, SECOND, Underlay, quirks } from '@netreel/sim';
-import type { ProvedCause, Repeated, Suspect } from '@netreel/views';
-import type { FaultStep, Scenario, Step } from '@netreel/world';
+import type { FailedCheck, ProvedCause, Repeated, Suspect } from '@netreel/views';
+import type { FaultStep, Scenario, Step, StepResult } from '@netreel/world';
 import { type Reading, type Repetition, outcomeIn } from './repetition.js';
 import { type Repeating, follow, smallestSets } from './smallest-sets.js';
 import { type Variant, bugsOf, idOf } from './variant.js';
@@ -14,11 +14,14 @@ import { type Variant, bugsOf, idOf } from './variant.js';
 /** A check that has failed in the run. */
 export type Failed = Pick<CheckOutcome, 'name' | 'at'>;
 
-export interface Proof {
+export interface Tested {
   /** By the place of the check. Undefined if the run's repetition does not fail it, or the budget did not suffice. */
   readonly causes: readonly (ProvedCause | undefined)[];
   /** The budget has ended the experiment. */
   readonly isCutShort: boolean;
+  /** By the same places: the checks as the control has failed them. */
+  readonly reproduced: readonly (FailedCheck | undefined)[];
+  readonly results: readonly StepResult[];
 }
 
 /** Fixing a bug also changes timing. This many other seeds tell that from a cause. */
@@ -31,23 +34,30 @@ const COARSE_FROM_NS = 10 * SECOND;
 
 class BudgetSpent extends Error {}
 
-export function* experiment(scenario: Scenario, failed: readonly Failed[]): Repeating<Proof> {
+export function* experiment(scenario: Scenario, failed: readonly Failed[]): Repeating<Tested> {
   const known = new Map<string, Repetition>();
   function* repeat(variant: Variant): Repeating<Repetition> {
-    const key = JSON.stringify(variant, (name, value: unknown) => (name === 'off' && value == '' ? undefined : value));
+    const key = JSON.stringify(variant, (name, value: unknown) =>
+      name === 'off' && String(value) === '' ? undefined : value,
+    );
     const repetition = known.get(key) ?? (yield variant);
     if (repetition === undefined) throw new BudgetSpent();
     known.set(key, repetition);
     return repetition;
   }
   const inquiries: (Inquiry | undefined)[] = [];
+  const reproduced: (FailedCheck | undefined)[] = [];
+  let results: readonly StepResult[] = [];
   let isCutShort = false;
   try {
     const control = yield* repeat({});
+    results = control.whole!.results;
     const unmatched = control.checks.filter(({ state }) => state === 'failed');
     for (const { name, at } of failed) {
       const place = unmatched.findIndex((each) => each.name === name && each.at === at);
-      inquiries.push(place < 0 ? undefined : new Inquiry(scenario, unmatched.splice(place, 1)[0]!, control, repeat));
+      const [own] = place < 0 ? [] : unmatched.splice(place, 1);
+      inquiries.push(own && new Inquiry(scenario, own, control, repeat));
+      reproduced.push(own && (control.whole!.checks[control.checks.indexOf(own)] as FailedCheck));
     }
     for (const inquiry of inquiries) if (inquiry) yield* inquiry.prove();
     for (const inquiry of inquiries) if (inquiry) yield* inquiry.refine();
@@ -55,7 +65,7 @@ export function* experiment(scenario: Scenario, failed: readonly Failed[]): Repe
     if (!(error instanceof BudgetSpent)) throw error;
     isCutShort = true;
   }
-  return { causes: failed.map((_, place) => inquiries[place]?.cause), isCutShort };
+  return { causes: failed.map((_, place) => inquiries[place]?.cause), isCutShort, reproduced, results };
 }
 
 type Taken = Repetition['steps'][number];

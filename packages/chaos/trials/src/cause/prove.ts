@@ -1,10 +1,19 @@
 // Runs the repetitions that the experiment asks for: in this thread and within a budget, or from a shared start.
 
+import { findMechanisms } from '@netreel/lab';
+import { type ExplainedCheck, faultIdOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
 import { threadCpuMs } from '../cpu-time.js';
-import { type Failed, type Proof, experiment } from './experiment.js';
-import { type RepeatedRun, repeat } from './repeat.js';
+import { type Failed, type Tested, experiment } from './experiment.js';
+import { type RepeatedRun, repeat, trialOf } from './repeat.js';
 import { SharedSetUp } from './shared-set-up.js';
+
+export interface Proof {
+  /** By the place of the failed check: the keys that its JSON gains. Absent or empty where nothing is known. */
+  readonly explained: readonly ExplainedCheck[];
+  /** The budget has ended the experiment. */
+  readonly isCutShort: boolean;
+}
 
 export interface Budget {
   /** The CPU time that all repetitions may take. */
@@ -23,13 +32,13 @@ const SHARED_FROM_MS = 3_000;
 
 /** The seed of such a run does not repeat it. */
 const isMeasured = ({ lab }: Scenario): boolean => lab.computing !== undefined;
-const NO_PROOF: Proof = { causes: [], isCutShort: false };
+const NO_PROOF: Proof = { explained: [], isCutShort: false };
 
 export function proveCauses(run: RepeatedRun, failed: readonly Failed[], budget?: Budget): Proof {
   const { scenario } = run;
   const { cpuMs = Infinity, runWallMs = 0 } = budget ?? {};
   if (isMeasured(scenario)) return NO_PROOF;
-  if (runWallMs >= cpuMs * WALL_PER_CPU) return { causes: [], isCutShort: true };
+  if (runWallMs >= cpuMs * WALL_PER_CPU) return { explained: [], isCutShort: true };
   const spentMs = stopwatch();
   const faults = [...scenario.steps, ...(scenario.meanwhile ?? [])].filter(({ kind }) => kind === 'fault');
   const asking = experiment(scenario, failed);
@@ -37,7 +46,7 @@ export function proveCauses(run: RepeatedRun, failed: readonly Failed[], budget?
   // A control that takes more than its share shows that the budget will not do.
   for (let limitMs = cpuMs / (faults.length + FIXED_REPETITIONS); step.done !== true; limitMs = cpuMs)
     step = asking.next(repeat(run, step.value, () => spentMs() >= limitMs));
-  return step.value;
+  return withMechanisms(run, step.value);
 }
 
 /** Without a budget. The repetitions of a long run share what precedes its first fault. `text` is its file's. */
@@ -53,10 +62,26 @@ export async function proveCausesFully(run: RepeatedRun, text: string, failed: r
       if (isControl && spentMs() >= SHARED_FROM_MS) shared = new SharedSetUp(run, text);
       step = asking.next(repetition);
     }
-    return step.value;
   } finally {
     await shared?.end();
   }
+  return withMechanisms(run, step.value);
+}
+
+/** Takes one more repetition, which watches the packets. */
+function withMechanisms(run: RepeatedRun, { causes, isCutShort, reproduced, results }: Tested): Proof {
+  const proved = reproduced.flatMap((check, place) => (check && causes[place] ? check : []));
+  const faults = causes.flatMap((cause) => cause?.suspects ?? []).filter(({ kind }) => kind === 'fault');
+  const isHarmless = (rule: string): boolean => {
+    const tested = faults.filter(({ id }) => id === faultIdOf(rule));
+    return tested.length > 0 && tested.every(({ sets }) => sets.length === 0);
+  };
+  const mechanisms = findMechanisms(proved, { scenario: run.scenario, results, isHarmless }, () => trialOf(run, {}));
+  const explained = causes.map((cause, place) => {
+    const found = mechanisms[proved.indexOf(reproduced[place]!)];
+    return { ...(cause && { cause }), ...(found && { mechanism: { ...found, text: String(found.text) } }) };
+  });
+  return { explained, isCutShort };
 }
 
 function stopwatch(): () => number {

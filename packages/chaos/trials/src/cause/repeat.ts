@@ -18,15 +18,15 @@ export interface RepeatedRun {
 
 /** Undefined once `isStopped`. */
 export function repeat(run: RepeatedRun, variant: Variant, isStopped = () => false): Repetition | undefined {
+  const isControl = Object.keys(variant).length === 0;
   let trial: TrialRun | undefined;
   try {
     if (isStopped()) return undefined;
     trial = trialOf(run, variant);
     const judged = trial.observeToEnd(isStopped);
-    return judged && repetitionOf(trial.scenario, judged, trial.world.until);
+    return judged && repetitionOf(trial.scenario, judged, trial.world.until, isControl);
   } catch (error) {
     // The control is the run itself, so its error is no result of the experiment.
-    const isControl = Object.keys(variant).length === 0;
     if (!isControl && (error instanceof BrokenAssertion || error instanceof UserError)) return BROKEN;
     throw error;
   } finally {

@@ -15,7 +15,7 @@ import {
   spanOfCheck,
   writeQuantity,
 } from '@netreel/views';
-import type { Scenario } from '@netreel/world';
+import type { Scenario, StepResult } from '@netreel/world';
 
 export interface Reading extends Repeated {
   readonly name: string;
@@ -31,6 +31,8 @@ export interface Repetition {
   /** Every step has ended. A check that exists only when it fails has then passed if it is absent. */
   readonly isWhole: boolean;
   readonly until: SimTime;
+  /** Only of the control, which runs in this thread: its checks in the same order, and its results. */
+  readonly whole?: { readonly checks: readonly Check[]; readonly results: readonly StepResult[] };
 }
 
 /** Of a repetition that could not be evaluated. */
@@ -39,7 +41,7 @@ export const BROKEN: Repetition = { checks: [], steps: [], isWhole: false, until
 /** Such a failure says that there was nothing to judge. */
 const VACUOUS: ReadonlySet<Cause['id']> = new Set<CauseId>(['no value', 'no result', 'no requests']);
 
-export function repetitionOf(scenario: Scenario, run: JudgedRun, until: SimTime): Repetition {
+export function repetitionOf(scenario: Scenario, run: JudgedRun, until: SimTime, isControl = false): Repetition {
   // No fault needs evidence: the run has given that, and a repetition takes some of it away.
   const checks = evaluate(scenario, { ...run, faults: undefined });
   const ofAvailability = checks.filter(({ subject }) => subject.kind === 'availability');
@@ -60,6 +62,7 @@ export function repetitionOf(scenario: Scenario, run: JudgedRun, until: SimTime)
     steps: run.results.map(({ index, startedAt, endedAt }) => ({ index, startedAt, endedAt })),
     isWhole: run.ending === 'done' && run.isCutShort !== true,
     until,
+    ...(isControl && { whole: { checks, results: run.results } }),
   };
 }
 

@@ -21,3 +21,12 @@ export interface FailureCause {
     readonly without: { readonly state: 'passed' | 'failed' | 'undecided'; readonly figure?: string };
   }[];
 }
+
+/** How a check came to fail, as the history shows it. */
+export interface FailureMechanism {
+  /** Such as `half-open`, `lost-name` or `late-answers`. */
+  readonly kind: string;
+  /** The client and then the server, as far as they are known. */
+  readonly services: readonly string[];
+  readonly text: string;
+}
