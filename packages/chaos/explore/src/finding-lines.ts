@@ -39,7 +39,7 @@ const AS_FOUND_IN_PROGRAM = {
 /** What fails, why, and what it takes. */
 export function findingLines(finding: Finding): string[] {
   const { failure, drawn, run, trial, causes, shrinkRuns, unfinished, isOfProgram } = finding;
-  const { check, detail, recoveredAt, anomaly } = jsonOfFailure(failure);
+  const { check, detail, recoveredAt, anomaly, mechanism } = jsonOfFailure(failure);
   const steps = scheduleLines(trial);
   const { length } = writtenScriptOf(trial)?.script ?? steps;
   const shrunk = length < drawn ? `; shrunk from ${drawn} steps to ${length} in ${shrinkRuns} runs` : '';
@@ -64,6 +64,7 @@ export function findingLines(finding: Finding): string[] {
     ...steps.slice(0, STEPS_MAX).map((line) => `    ${line}`),
     ...(steps.length > STEPS_MAX ? [`    and ${steps.length - STEPS_MAX} more`] : []),
     ...timelineLines(trial).map((line) => `  ${line}`),
+    ...(mechanism === undefined ? [] : [`  because ${mechanism.text}`]),
     ...stackLinesOf(finding).map((line) => `  ${line}`),
   ];
 }

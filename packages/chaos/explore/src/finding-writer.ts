@@ -44,6 +44,7 @@ export class FindingWriter {
     ]);
     return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
       ...(finding.stacks && this.redaction.mask({ stacks: finding.stacks, stackLines: stackLinesOf(finding) })),
+      ...(finding.cause && { cause: finding.cause }),
       ...(finding.needsStrictDisk && { needsStrictDisk: true }),
       ...(writtenScriptOf(trial) && { isOfScript: true }),
       foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };

@@ -3,7 +3,7 @@
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { outagePlans } from '@netreel/schedules';
 import { localPool } from '@netreel/trials';
-import { scheduleLines } from './finding-lines.js';
+import { findingLines, scheduleLines } from './finding-lines.js';
 import { Search } from './search.js';
 import { SearchedScenario } from './searched-scenario.js';
 
@@ -50,4 +50,44 @@ it('stops, kills and silently loses one container of each service that another o
     'isolate: web1, kill: web1',
     'isolate: db, kill: db',
   ]);
+});
+
+describe('a subscriber', () => {
+  async function findingsOf(givesUpAfterMs: number, keepAlive: boolean, count: number) {
+    const program = `
+      let [last, lostAt] = [''];
+      (function subscribe() {
+        const socket = net.connect({ host: 'db', port: 6379, keepAlive: ${keepAlive}, keepAliveInitialDelay: 1000 });
+        socket.on('connect', () => ((lostAt = undefined), socket.write('SUBSCRIBE news\\r\\n')));
+        socket.on('data', (data) => (last = data)).on('error', () => {});
+        socket.on('close', () => Date.now() - (lostAt ??= Date.now()) < ${givesUpAfterMs} && setTimeout(subscribe, 500));
+      })();
+      http.createServer((_, response) => response.end(last)).listen(80);`;
+    const { search, budget } = await prepared({
+      files: { 'app.js': `const [net, http] = [require('net'), require('http')];${program}` },
+      steps: [
+        NETWORK,
+        run('db', '-p 6379:6379 redis:7'),
+        run('app', '-p 80:80 -v /app.js:/app.js node:26 node /app.js'),
+        { wait: '9s' },
+        { router: 'echo PUBLISH news hello | nc -w 1 host1 6379; curl -s host1', expect: { stdout: 'hello' } },
+      ],
+      explore: { targets: ['db'], quiet: '3s' },
+    });
+    await search.run(budget, { from: 1, count }, () => undefined);
+    return search.findings;
+  }
+
+  it('has two findings behind one step if it gives up, and also trusts a silent connection', async () => {
+    const findings = await findingsOf(3000, false, 3);
+    expect(findings).toMatchObject([
+      { run: 1, cause: { faults: ['fault-1'], or: [], bugs: [] }, failure: { mechanism: { kind: 'not-reconnected' } } },
+      { run: 3, cause: { faults: ['fault-1', 'fault-2'] }, failure: { mechanism: { kind: 'half-open' } } },
+    ]);
+    expect(findingLines(findings[1]!).at(-1)).toMatch(/^ {2}because app still waited for db/);
+  });
+
+  it('has one if it only gives up', async () => {
+    expect((await findingsOf(3000, true, 3)).map(({ run }) => run)).toEqual([1]);
+  });
 });

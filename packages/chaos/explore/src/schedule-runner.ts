@@ -21,7 +21,9 @@ import { hasSpoiltSetUp, withoutVerdict } from './spoilt-set-up.js';
 import { isVaried, withBoundsUnjudged } from './variations.js';
 
 interface RunOptions
-  extends ProbeOrders, Pick<Job, 'until' | 'phases' | 'forksAt' | 'stacks' | 'isTimed' | 'lane' | 'setupSteps'> {
+  extends
+    ProbeOrders,
+    Pick<Job, 'until' | 'phases' | 'forksAt' | 'stacks' | 'findsMechanisms' | 'isTimed' | 'lane' | 'setupSteps'> {
   /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
   /** Keys that replace those of the scenario. */

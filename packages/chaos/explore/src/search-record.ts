@@ -8,6 +8,7 @@ import type { WrittenStep } from '@netreel/schedules';
 import type { FailureJson } from '@netreel/trials';
 import type { CaveatGroup } from '@netreel/views';
 import type { CoverageSummary } from './coverage.js';
+import type { FindingCause } from './finding.js';
 import type { PropertySummary } from './properties.js';
 import type { TriedSummary } from './tried.js';
 import type { UndecidedSummary } from './undecided-runs.js';
@@ -48,6 +49,7 @@ export interface FindingRecord extends FailureJson {
   readonly name: string;
   /** The known bugs that the failure needs; empty if it happens with all of them fixed. */
   readonly bugs: readonly { readonly name: string; readonly source: string; readonly description: string }[];
+  readonly cause?: FindingCause;
   /** The minimal faults and commands, as steps of `meanwhile` and as one line of text each. */
   readonly schedule: readonly WrittenStep[];
   readonly scheduleLines: readonly string[];

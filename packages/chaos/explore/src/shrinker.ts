@@ -45,6 +45,7 @@ export class Shrinker {
     private readonly failure: Failure,
     private readonly host: ShrinkHost,
     private readonly budget?: Budget,
+    private readonly isAlike?: (trial: Trial) => Promise<boolean>,
   ) {}
 
   /**
@@ -148,7 +149,8 @@ export class Shrinker {
     return undefined;
   }
 
-  private readonly fails = (trial: Trial): Promise<boolean> => this.runner.fails(trial, this.failure);
+  private readonly fails = async (trial: Trial): Promise<boolean> =>
+    (await this.runner.fails(trial, this.failure)) && (await this.isAlike?.(trial)) !== false;
 
   private async follow(shrinking: Shrinking<Trial>, test: typeof this.fails): Promise<Trial> {
     let step = shrinking.next();

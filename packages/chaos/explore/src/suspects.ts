@@ -55,7 +55,11 @@ export async function locate(runner: ScheduleRunner, { trial, stallAt }: Narrowi
   });
   const failure = verdict?.failures.find((each) => isSame(each, known));
   if (failure === undefined || verdict?.stacks === undefined) return { failure: known };
-  return withStacks({ failure: withSuspects(failure, verdict.stacks.stacks) }, verdict);
+  const { mechanism } = known;
+  return withStacks(
+    { failure: { ...withSuspects(failure, verdict.stacks.stacks), ...(mechanism && { mechanism }) } },
+    verdict,
+  );
 }
 
 /**

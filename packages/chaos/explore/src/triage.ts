@@ -1,7 +1,7 @@
 // Turns failed runs into findings: confirms each failure, attributes it to known bugs, shrinks it, and drops repeats.
 // A known bug is fixed in all runs after it was found, so that it hides no other.
 
-import { type Budget, type ScheduleStep, type Trial, causesOf, isSeed, roleOf } from '@netreel/schedules';
+import { type Budget, type Trial, isSeed } from '@netreel/schedules';
 import type { QuirkName } from '@netreel/sim';
 import {
   type Deadline,
@@ -9,6 +9,7 @@ import {
   type FailureSignature,
   TIMED_OUT,
   type TrialResult,
+  describeSignature,
   isCrash,
   isOfSteps,
   isSame,
@@ -18,12 +19,13 @@ import {
   looksOnce,
   unnumberedNameOf,
 } from '@netreel/trials';
-import type { Finding } from './finding.js';
+import { type Finding, causeOf } from './finding.js';
+import { Likeness, isSameMechanism } from './likeness.js';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { SearchOptions } from './search-options.js';
 import { withLongerWait } from './searched-scenario.js';
 import type { Outcome } from './series.js';
-import { type ShrinkHost, Shrinker } from './shrinker.js';
+import { SHRINK_RUNS_MAX, type ShrinkHost, Shrinker } from './shrinker.js';
 import { needsStrictDisk } from './strict-disk.js';
 import { locate, narrowStalls, withCrashPoints } from './suspects.js';
 import { UndecidedRuns } from './undecided-runs.js';
@@ -58,6 +60,7 @@ export class Triage {
    */
   private readonly combinations = new Map<string, Suspect>();
   private budget: Budget | undefined;
+  private likeness: Likeness | undefined;
   private found: Found = () => undefined;
   private runs = 0;
 
@@ -79,6 +82,8 @@ export class Triage {
   begin(budget: Budget, found: Found): void {
     this.budget = budget;
     this.found = found;
+    const { application } = budget;
+    this.likeness = application && new Likeness(application.targets, this.runner.written.undisturbed.meanwhile);
   }
 
   /** Whether a verdict has a failure of a kind that was not seen before. */
@@ -167,29 +172,28 @@ export class Triage {
   }
 
   /**
-   * A reported symptom has another cause if the run still has it without the faults of the known ones. An assertion
-   * or a crash names its own cause, so only steps and workloads are looked at.
+   * A reported symptom is a further finding if it has another mechanism, or if the run still has it without the faults
+   * of the known ones. An assertion or a crash names its own cause, so only steps and workloads are looked at.
    */
-  private async explainAgain(trial: Trial, failure: Failure, run: number): Promise<void> {
-    const targets = this.budget?.application?.targets;
-    if (targets === undefined || !isOfSteps(failure) || this.options.asFound === true || this.isStopped()) return;
-    const rolesOn = (host: string): string[] | undefined =>
-      trial.hosts.includes(host)
-        ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name))
-        : undefined;
-    const causes = (steps: readonly ScheduleStep[]): string[] =>
-      this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
-    const known = this.findings
-      .filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
-      .map((each) => causes(each.trial.meanwhile));
-    if (known.length >= CAUSES_MAX || known.some(({ length }) => length === 0)) return;
-    const rest = {
-      ...trial,
-      bugs: this.bugs,
-      meanwhile: trial.meanwhile.filter((step) => !causes([step]).some((cause) => known.flat().includes(cause))),
-    };
-    if (causes(rest.meanwhile).length === 0 || !(await this.runner.fails(rest, failure))) return;
-    await this.investigateIfLasting(rest, failure, run, true);
+  private async explainAgain(failing: Trial, failure: Failure, run: number): Promise<void> {
+    const { likeness } = this;
+    if (likeness === undefined || !isOfSteps(failure) || this.isStopped() || this.isSatisfied) return;
+    const known = this.findings.filter((each) => isSame(each.failure, failure) && each.causes.length === 0);
+    if (known.length >= CAUSES_MAX || likeness.hasCauseless(known)) return;
+    const trial = { ...failing, bugs: this.bugs };
+    // While faults last, one weakness shows in many ways. Only what remains after them tells bugs apart.
+    const isComparable = looksOnce(failure) && known.length > 0 && known.every(({ unfinished }) => !unfinished);
+    if (isComparable && likeness.takesLook(trial, describeSignature(failure), this.runs)) {
+      const lasting = await this.examined(this.patient(trial, failure), failure);
+      if (lasting !== undefined && likeness.isAnotherBug(trial, lasting.mechanism, known)) {
+        return this.investigate(trial, failure, run, true, async (candidate) => {
+          const again = await this.examined(this.patient(candidate, failure), failure);
+          return again !== undefined && isSameMechanism(again.mechanism, lasting.mechanism);
+        });
+      }
+    }
+    const rest = this.options.asFound === true ? undefined : likeness.withoutKnownCauses(trial, known);
+    if (rest && (await this.runner.fails(rest, failure))) await this.investigateIfLasting(rest, failure, run, true);
   }
 
   /** A failure is counted as late only if its check is seen to pass when the lab gets more time. */
@@ -216,12 +220,20 @@ export class Triage {
     return looksOnce(failure) && this.graceNs > 0 ? withLongerWait(trial, this.graceNs) : trial;
   }
 
-  private async investigate(failing: Trial, failure: Failure, run: number, isAnotherCause = false): Promise<void> {
+  /** `isAlike` is what a smaller trial must have beside the symptom. */
+  private async investigate(
+    failing: Trial,
+    failure: Failure,
+    run: number,
+    isAnotherCause = false,
+    isAlike?: (trial: Trial) => Promise<boolean>,
+  ): Promise<void> {
     const shrinker = new Shrinker(
       this.runner,
       failure,
       { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) },
       this.budget,
+      isAlike,
     );
     const trial = await shrinker.attribute(failing, isVaried(failing));
     if (trial === undefined) return this.reportAsFound(failure, run, failing, 'timing');
@@ -241,8 +253,11 @@ export class Triage {
     // Fixing one is enough to end this failure; the others may cause more.
     if (trial.bugs.length > 0) this.bugs = this.bugs.filter((bug) => bug !== trial.bugs[0]);
     else if (!this.isReported(failure)) this.unexplained.set(failure, 0);
+    const isShrunk = this.options.asFound !== true && !this.isStopped() && shrinker.runs < SHRINK_RUNS_MAX;
+    const cause = isShrunk && !this.runner.written.isMeasured ? causeOf(trial) : undefined;
     await this.add({
-      failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
+      failure: (await this.examined(trial, failure)) ?? failure,
+      ...(cause && { cause }),
       run,
       trial,
       seed: this.runner.written.seed,
@@ -295,7 +310,7 @@ export class Triage {
     const isWanted = this.budget?.application?.hasRealPrograms === true && (narrows || isCrash(failure));
     if (!isWanted || unfinished !== 'timing' || this.isStopped()) return finding;
     const narrowing = narrows ? await narrowStalls(runner, trial, failure, () => this.isStopped()) : { trial, runs: 0 };
-    const narrowed = (await this.failuresOf(narrowing.trial)).find((each) => isSame(each, failure));
+    const narrowed = narrowing.trial === trial ? failure : await this.examined(narrowing.trial, failure);
     if (narrowed === undefined) return finding;
     const located = await locate(runner, narrowing, narrowed);
     return { ...finding, ...located, trial: narrowing.trial, shrinkRuns: shrinkRuns + narrowing.runs };
@@ -315,11 +330,6 @@ export class Triage {
     await this.found(finding);
   }
 
-  /** The steps that are not the scenario's own. */
-  private drawnOf(steps: readonly ScheduleStep[]): ScheduleStep[] {
-    return steps.filter((step) => !this.runner.written.undisturbed.meanwhile.includes(step));
-  }
-
   private isStopped(): boolean {
     return this.deadline.hasPassed || this.host.isInterrupted();
   }
@@ -332,6 +342,12 @@ export class Triage {
   private isOpen(failure: Failure): boolean {
     const mayBeKnownBug = this.bugs.length > 0 && !isOfSteps(failure) && this.budget?.application?.hasPrograms !== true;
     return !isSame(failure, TIMED_OUT) && !isStorm(failure) && (!this.isReported(failure) || mayBeKnownBug);
+  }
+
+  /** The failure as the trial has it, with its mechanism. A run with measured computing cannot be repeated for that. */
+  private async examined(trial: Trial, failure: Failure): Promise<Failure | undefined> {
+    const verdict = await this.runner.verdictOf(trial, this.runner.written.isMeasured ? {} : { findsMechanisms: true });
+    return verdict?.failures.find((each) => isSame(each, failure));
   }
 
   private async failuresOf(trial: Trial): Promise<Failure[]> {
