@@ -81,6 +81,21 @@ test('one failure hides no other, and each has the cause of an ordinary cell', a
   ]);
 });
 
+itInRelease('a client that gives up after a minute without its server fails the long outage', async () => {
+  const program = `let isUp, lostAt;
+    (function connect() {
+      net.connect(6379, 'db', () => ([isUp, lostAt] = [true])).resume().on('error', () => {}).on('close', () => {
+        isUp = false;
+        if (Date.now() - (lostAt ??= Date.now()) < 60_000) setTimeout(connect, 500);
+      });
+    })();
+    http.createServer((_, out) => out.writeHead(isUp ? 200 : 503).end()).listen(80)`;
+  const web = { image: 'node:26', restart: 'always', init: true, ports: ['8080:80'], command: ['node', '-e', program] };
+  const folder = project({ web, db: { image: 'redis:7', restart: 'always' } }, [{ workload: READS }]);
+  const { verdict, findings } = await quick(folder, { faults: ['kill'] });
+  expect([verdict, findings]).toMatchObject(['failed', [{ action: 'db is stopped for 3m' }]]);
+});
+
 describeInRelease('a balancer with more servers than an event has requests', () => {
   const names = [...'abcdefghi'];
   const nginx = { image: 'nginx', restart: 'always' };

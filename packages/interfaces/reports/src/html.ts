@@ -93,8 +93,8 @@ export async function searchReport(paths: Paths, search: SearchRecord, redaction
   const plots = await Promise.all(replayedRuns.slice(0, RUNS_MAX).map(({ check, ...run }) =>
     replaySection(`The window that fails ${check}`, run)));
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
-  const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly }) => failure({
-    name: check, held: false,
+  const plain = findings.map(({ check, detail, bugs, scheduleLines, stackLines = [], anomaly, mechanism }) => failure({
+    name: check, held: false, ...(mechanism && { mechanism }),
     detail, ...(anomaly === undefined ? {} : { anomaly }),
     because: [...scheduleLines, ...stackLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
   const doubts = (undecided?.groups ?? []).map((group): CheckOutcome => ({

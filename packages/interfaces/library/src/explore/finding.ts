@@ -12,12 +12,14 @@ import type { Finding, UndecidedRuns } from './types.js';
 
 /** `again` is the command that repeats it, and `run` its recording. */
 export function findingOf(finding: Shrunk, again: string, run: string | undefined): Finding {
-  const { check, detail } = jsonOfFailure(finding.failure);
+  const { check, detail, mechanism } = jsonOfFailure(finding.failure);
   const look = run === undefined ? [] : [`  look     npx --no netreel console ${run}`];
   return {
     check,
     detail,
     schedule: scheduleLines(finding.trial),
+    ...(finding.cause && { cause: finding.cause }),
+    ...(mechanism && { mechanism }),
     again,
     ...(run === undefined ? {} : { run }),
     text: [...findingLines(finding), `  again    ${again}`, ...look].join('\n'),

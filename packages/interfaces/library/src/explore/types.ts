@@ -5,6 +5,7 @@ import type { Lab } from '../lab.js';
 import type { LabOptions } from '../options.js';
 import type { ScenarioChoices, Vars, WorkerOptions } from '../run-options.js';
 import type { ScenarioOutcome } from '../scenario-run.js';
+import type { FailureCause, FailureMechanism } from '../types/cause.js';
 
 /**
  * Sets an application up, waits with {@link Lab.wait}, and throws if it is then not as it must be. It is called once
@@ -146,6 +147,10 @@ export interface Finding {
   readonly detail: string;
   /** The faults and commands, one line each. */
   readonly schedule: readonly string[];
+  /** Absent unless it was fully shrunk. `faults` are those of `schedule`. */
+  readonly cause?: Pick<FailureCause, 'faults' | 'or' | 'bugs'>;
+  /** Absent for a search of a function, and if the history shows none. */
+  readonly mechanism?: FailureMechanism;
   /** The command that repeats it. */
   readonly again: string;
   /** Name of its recording. */

@@ -168,7 +168,7 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
 }
 
 function Description({ finding }: { readonly finding: FindingRecord }) {
-  const { check, detail, at, bugs, scheduleLines, unfinished = 'shrinking' } = finding;
+  const { check, detail, at, bugs, scheduleLines, mechanism, unfinished = 'shrinking' } = finding;
   return (
     <>
       <div>
@@ -176,6 +176,11 @@ function Description({ finding }: { readonly finding: FindingRecord }) {
           <span class="bad">✕ {check}</span> <time>{seconds(at)}</time>
         </h3>
         <p>{detail}</p>
+        {mechanism && (
+          <p>
+            <b>{t('causeBecause')}</b> {mechanism.text}
+          </p>
+        )}
       </div>
       <div hidden={finding.isOfScript}>
         <h4>{t('knownBug')}</h4>
