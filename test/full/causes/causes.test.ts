@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import type { Outcome } from '../../../packages/labs/lab/src/index.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
+import { blocksOf, transcriptOf } from '../../support/markdown.js';
+import { expectShown } from '../docs/shown.js';
 
+const PAGE = 'docs/replay/causes.md';
 const home = temporaryFolder();
 
 function run(scenario: string, words: readonly string[] = [], choice = 'always'): ReturnType<typeof netreel> {
@@ -42,6 +45,12 @@ it('shows one masked cause after the verdict, in JSON, in JUnit and on the page'
   // The console reads the stored run.
   expect(page).toContain('"cause":{"faults":["cut"]');
   expect(stdout + stderr + junit + page).not.toContain('hunter2');
+});
+
+it('prints what the manual shows', async () => {
+  const [[, shown]] = transcriptOf(PAGE) as [[string, string]];
+  const { status, stdout } = await run(blocksOf(PAGE, 'yaml cut.yaml')[0]!);
+  expectShown(`${stdout}exit status ${status}`, shown);
 });
 
 it('leaves the cause to why, if it is forbidden', async () => {

@@ -34,9 +34,9 @@ function expectPlanted({ cause, mechanism }: Explained, plan: Planted): void {
   if (mechanism !== undefined) expect(plan.mechanisms).toContain(mechanism.kind);
 }
 
-/** The harmful faults stand under `meanwhile` or among the steps, in turn. */
+/** The faults stand under `meanwhile` or among the steps, in turn. */
 async function failedInScenario({ lab, setUp, workload, check, faults }: Planted): Promise<Explained> {
-  const startMs = 5_000;
+  const startMs = 10_000;
   const timed = faults.map(({ atMs, fault }) => ({ at: `${startMs + atMs}ms`, fault }));
   const isBeside = lab.seed! % 2 === 0;
   const scenario = {

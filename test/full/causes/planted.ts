@@ -6,6 +6,9 @@ import type { MechanismKind } from '../../../packages/cluster/views/src/index.js
 
 type Command = readonly [host: string, line: string];
 
+/** `by name` leads over an overlay network. */
+type Way = 'from a host' | 'from a container' | 'by name';
+
 interface Harm {
   /** Each set suffices, and needs all its members. */
   readonly sets: readonly (readonly Fault[])[];
@@ -55,6 +58,11 @@ const OF_REQUESTS: readonly Harm[] = [
   { sets: [[KILL], [CUT]], mechanisms: [...DOWN, ...UNHEARD] },
 ];
 
+const OF_NAMES: readonly Harm[] = [
+  { sets: [[{ dns: 'servfail', for: '1s' }]], mechanisms: ['lost-name'] },
+  { sets: [[{ drop: 'all', port: 4789, for: '1500ms' }]], mechanisms: UNHEARD },
+];
+
 /** The server has its data only in memory. */
 const OF_WRITES: readonly Harm[] = [KILL, POWER, { restart: 'server', for: '1s' }].map((fault) => ({
   sets: [[fault]],
@@ -82,15 +90,19 @@ export function planted(seed: number, image?: string): Planted {
   const check = pick<Planted['check']>(
     image === undefined ? ['availability', 'availability', 'measure', 'writes'] : ['availability', 'measure'],
   );
-  const { sets, mechanisms } = pick(check === 'writes' ? OF_WRITES : OF_REQUESTS);
-  const harmAtMs = 1_200 + 100 * random.below(10);
+  const way = pick<Way>(['from a host', 'from a container', 'by name']);
+  const { sets, mechanisms } = pick(
+    check === 'writes' ? OF_WRITES : [...OF_REQUESTS, ...(way === 'by name' ? OF_NAMES : [])],
+  );
+  // Clients that write prove their operations first.
+  const harmAtMs = (check === 'writes' ? 2_500 : 1_200) + 100 * random.below(10);
   const harmless = new Set(Array.from({ length: 1 + random.below(3) }, () => pick(HARMLESS)));
   const timed = [
     ...sets.flatMap((set, place) => set.map((fault) => ({ atMs: harmAtMs + 2_000 * place, fault }))),
     ...[...harmless].map((fault) => ({ atMs: 500 + 100 * random.below(35), fault })),
   ].sort((one, other) => one.atMs - other.atMs);
   const idOf = (fault: Fault): string => `f${timed.findIndex((each) => each.fault === fault) + 1}`;
-  const { setUp, workload } = check === 'writes' ? COUNTER : webServer(image, random.below(2) === 0);
+  const { setUp, workload } = check === 'writes' ? COUNTER : webServer(image, way);
   return {
     lab: { hosts: 3, seed, ...(image !== undefined && { images: { [image]: 'real' } }) },
     setUp: [['host1', 'docker run -dit --name other busybox'], ...setUp],
@@ -117,15 +129,17 @@ const COUNTER: Pick<Planted, 'setUp' | 'workload'> = {
   },
 };
 
-function webServer(image: string | undefined, isInContainer: boolean): Pick<Planted, 'setUp' | 'workload'> {
+function webServer(image: string | undefined, way: Way): Pick<Planted, 'setUp' | 'workload'> {
   const server = image === undefined ? 'nginx' : `${image} sh -c 'echo hello > /tmp/index.html; exec httpd -f -h /tmp'`;
-  const from = isInContainer ? 'client' : 'host2';
+  const from = way === 'from a host' ? 'host2' : 'client';
+  const [network, to] = way === 'by name' ? ['net', 'http://server/'] : ['bridge', 'http://host1/'];
   return {
     setUp: [
-      ['host1', `docker run -d --name server -p 80:80 ${server}`],
-      ['host2', 'docker run -dit --name client busybox'],
+      ['host1', 'docker network create -d overlay --attachable net'],
+      ['host1', `docker run -d --name server --network ${network} -p 80:80 ${server}`],
+      ['host2', `docker run -dit --name client --network ${network} busybox`],
       ['host2', 'sleep 1; curl -s http://host1/'],
     ],
-    workload: { name: 'users', from, to: 'http://host1/', rate: '10/s', for: `${WORK_MS}ms`, timeout: '500ms' },
+    workload: { name: 'users', from, to, rate: '10/s', for: `${WORK_MS}ms`, timeout: '500ms' },
   };
 }

@@ -19,7 +19,8 @@ it('finds, explains and fixes the missing deadline', async () => {
   save('js', 'app/prices.js');
   save('js', 'app/web.js');
   save('yaml', 'partition.yaml');
-  expect(await type(run!)).toMatch(/✗.*web answers during the partition[^]*exit status 1/);
+  const failed = await type(`export NETREEL_CAUSE=always; ${run!}`);
+  expect(failed).toMatch(/✗.*web answers during the partition\n +needs .*host1 to host2[^]*exit status 1/);
 
   const explained = await type(explain!);
   expect(explained).toMatch(/lost.* to host2/);

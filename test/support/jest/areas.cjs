@@ -20,6 +20,7 @@ const AREAS = {
   'quick/tidy': [''],
   'full/api': ['packages/docker/docker-api'],
   'full/captures': ['packages/base/wire', 'packages/cluster/views'],
+  'full/causes': ['packages/chaos/trials', 'packages/chaos/requests', 'packages/interfaces/reports'],
   'full/clients': ['packages/io/docker-socket', 'packages/docker/docker-api'],
   'full/clone': ['packages/labs/clone', 'packages/labs/recorder'],
   'full/cluster': ['packages/labs/lab/src/live', 'services', 'deploy', 'docker-compose.yml'],

@@ -12,7 +12,7 @@ import { type Repeating, follow, smallestSets } from './smallest-sets.js';
 import { type Variant, bugsOf, idOf } from './variant.js';
 
 /** A check that has failed in the run. */
-export type Failed = Pick<CheckOutcome, 'name' | 'at'>;
+export type Failed = Pick<CheckOutcome, 'name' | 'at' | 'detail'>;
 
 export interface Tested {
   /** By the place of the check. Undefined if the run's repetition does not fail it, or the budget did not suffice. */
@@ -53,11 +53,15 @@ export function* experiment(scenario: Scenario, failed: readonly Failed[]): Repe
     const control = yield* repeat({});
     results = control.whole!.results;
     const unmatched = control.checks.filter(({ state }) => state === 'failed');
-    for (const { name, at } of failed) {
-      const place = unmatched.findIndex((each) => each.name === name && each.at === at);
+    const wholeOf = (reading: Reading): FailedCheck =>
+      control.whole!.checks[control.checks.indexOf(reading)] as FailedCheck;
+    for (const { name, at, detail } of failed) {
+      // A test orders its final reads sooner than a scenario, and a history can add to a message.
+      const isAlike = (each: Reading): boolean => each.at === at || String(wholeOf(each).detail) === detail;
+      const place = unmatched.findIndex((each) => each.name === name && isAlike(each));
       const [own] = place < 0 ? [] : unmatched.splice(place, 1);
       inquiries.push(own && new Inquiry(scenario, own, control, repeat));
-      reproduced.push(own && (control.whole!.checks[control.checks.indexOf(own)] as FailedCheck));
+      reproduced.push(own && wholeOf(own));
     }
     for (const inquiry of inquiries) if (inquiry) yield* inquiry.prove();
     for (const inquiry of inquiries) if (inquiry) yield* inquiry.refine();

@@ -245,8 +245,7 @@ class DrawnTimeline {
       if (row < 0) row = rows.length;
       rows[row] = until;
       if (row < FAULT_ROWS_MOST) this.drawBar({ ...bar, until, next }, TOP + row * FAULT, colours);
-      else if (replay.value)
-        this.drawBar({ ...bar, until, next, text: '' }, TOP + (FAULT_ROWS_MOST - 1) * FAULT, colours);
+      else this.drawBar({ ...bar, until, next, text: '' }, TOP + (FAULT_ROWS_MOST - 1) * FAULT, colours);
     }
     return Math.min(FAULT_ROWS_MOST, Math.max(1, rows.length));
   }

@@ -7,7 +7,7 @@ import { conclusionOf } from '@netreel/views';
 import type { CommandContext } from '../context.js';
 import type { WhyOptions } from './why.js';
 
-const UNREPRODUCED = '      no cause is known, since a repetition of the run does not fail this check at that time';
+const UNREPRODUCED = '      no cause is known, since a repetition of the run does not fail this check alike';
 const NOTHING_NEEDED = '      it needs no fault, no known bug of Docker, and none of the last commands';
 
 export async function whyFailedCommand(context: CommandContext, reference: string, options: WhyOptions): Promise<void> {
