@@ -2,6 +2,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { isNeededFault } from '../../../packages/cluster/views/src/index.js';
+import type { ReportData } from '../../../packages/interfaces/console/src/index.js';
 import type { Outcome } from '../../../packages/labs/lab/src/index.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
@@ -42,9 +45,12 @@ it('shows one masked cause after the verdict, in JSON, in JUnit and on the page'
   expect(junit).toMatch(/needs +cable cut.*\nnot needed +lag\nbecause /);
   expect(page).toMatch(/<dt>needs<\/dt><dd>cable cut/);
   expect(page!.match(/<rect class="fault needed"/g)).toHaveLength(1);
-  // The console reads the stored run.
-  expect(page).toContain('"cause":{"faults":["cut"]');
-  expect(stdout + stderr + junit + page).not.toContain('hunter2');
+  // The page's console has read the stored run.
+  const embedded = String(gunzipSync(Buffer.from(/id="data"[^>]*>([^<]*)/.exec(page!)![1]!, 'base64')));
+  const [{ head, growth }] = (JSON.parse(embedded) as ReportData).runs as [ReportData['runs'][number]];
+  const marked = growth.faults?.filter(({ name, from }) => isNeededFault(head.checks, name, from));
+  expect(marked).toMatchObject([{ name: 'cut' }]);
+  expect(stdout + stderr + junit + page + embedded).not.toContain('hunter2');
 });
 
 it('prints what the manual shows', async () => {

@@ -76,11 +76,11 @@ async function failedInTest({ lab: options, setUp, workload, check, faults }: Pl
   return error;
 }
 
-it.each(sample(seeds(1, 24), [1, 2]))('a scenario with seed %i', async (seed) => {
+it.each(sample(seeds(1, 24), [3]))('a scenario with seed %i', async (seed) => {
   expectPlanted(await failedInScenario(planted(seed)), planted(seed));
 });
 
-it.each(sample(seeds(101, 10), [101]))('a test with seed %i', async (seed) => {
+it.each(sample(seeds(101, 10), [104]))('a test with seed %i', async (seed) => {
   expectPlanted(await failedInTest(planted(seed)), planted(seed));
 });
 

@@ -24,6 +24,8 @@ export interface ReadWorkload {
   /** By operation. If there are any, the step has no host. */
   readonly functions: ReadonlyMap<string, OperationFunction>;
   readonly availability: readonly Availability[];
+  /** The step as a scenario has it, whose clients end after their final reads. */
+  asInScenario(): CommandStep;
 }
 
 /** The reader of scenarios gets this empty file in place of a function or a model of the test. */
@@ -43,9 +45,15 @@ export function readWorkload(
   const written = withoutFunctions(asWritten(workloadShape, keys, 'workload', ['availability']), functions);
   const isInTest = functions.size > 0;
   const source = new TestSource({ ...planned.written, availability }, loadedModel && { [OWN_FILE]: '' });
-  const reader = new StepReader(source, knownIn(planned.lab), planned.compose);
-  for (const host of tables.hosts())
-    for (const container of host.tables.engine.containers.values()) reader.containers.set(container.name, host.name);
+  const placed = tables
+    .hosts()
+    .flatMap((host) => [...host.tables.engine.containers.values()].map((each) => [each.name, host.name] as const));
+  const newReader = (): StepReader => {
+    const made = new StepReader(source, knownIn(planned.lab), planned.compose);
+    for (const [container, host] of placed) made.containers.set(container, host);
+    return made;
+  };
+  const reader = newReader();
   const { step, plan } = reader.readWorkload({ ...(isInTest && { from: 'router' }), ...written }, `${name}#${number}`);
   if (isInTest) checkFunctions(plan!, functions.size, options);
   const workload = {
@@ -62,6 +70,10 @@ export function readWorkload(
     plan,
     functions,
     availability: readAvailability(source, bounds, [step], reader.workloads),
+    asInScenario() {
+      const own = newReader().readWorkload(written).step;
+      return { ...own, workload: { ...own.workload!, ...(workload.check && { check: workload.check }) } };
+    },
   };
 }
 

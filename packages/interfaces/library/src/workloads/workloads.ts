@@ -218,9 +218,15 @@ export class Workloads {
     this.hasFailed = true;
     this.close(workload);
     const { plan, step, call, availability } = workload;
-    const hasFunctions = this.checked.some(({ functions }) => functions.size > 0);
-    const scenario = hasFunctions ? undefined : { ...this.operator.scenario, availability };
-    throw this.lab.errorOf(failure, JSON.stringify(plan ?? step), call.startedAt, scenario);
+    throw this.lab.errorOf(failure, JSON.stringify(plan ?? step), call.startedAt, this.scenarioWith(availability));
+  }
+
+  /** Undefined if the test's functions have been clients. */
+  private scenarioWith(availability: Workload['availability']): Scenario | undefined {
+    if (this.checked.some(({ functions }) => functions.size > 0)) return undefined;
+    const { scenario } = this.operator;
+    const steps = scenario.steps.map((each) => this.checked.find(({ step }) => step === each)?.asInScenario() ?? each);
+    return { ...scenario, steps, availability };
   }
 
   private close(workload: Workload): void {
