@@ -2,7 +2,14 @@
 
 import { type FailureKind, failureCauseOf, failureKindOf } from '@netreel/lab';
 import type { SimTime } from '@netreel/sim';
-import { type Check, type FailedCheck, type Subject, troubleOf } from '@netreel/views';
+import {
+  type Check,
+  type ExplainedCheck,
+  type FailedCheck,
+  type Subject,
+  jsonOfMechanism,
+  troubleOf,
+} from '@netreel/views';
 import { type FailureSignature, unnumberedNameOf } from './signature.js';
 
 /** It has no record, since it passes between threads and machines as JSON. */
@@ -60,7 +67,8 @@ export const describeFailure = ({ subject, detail }: Failure): string => `${unnu
 export const describeSignature = ({ subject, cause }: FailureSignature): string =>
   `${unnumberedNameOf(subject)}: ${troubleOf(cause)}`;
 
-export interface FailureJson extends Omit<Failure, 'subject' | 'state' | 'cause' | 'detail'> {
+export interface FailureJson
+  extends Omit<Failure, 'subject' | 'state' | 'cause' | 'detail' | 'mechanism'>, Pick<ExplainedCheck, 'mechanism'> {
   readonly check: string;
   readonly detail: string;
   /** The failure's message without names, numbers and addresses. */
@@ -72,7 +80,7 @@ export interface FailureJson extends Omit<Failure, 'subject' | 'state' | 'cause'
 }
 
 export function jsonOfFailure(failure: Failure): FailureJson {
-  const { subject, state: _state, cause, detail, ...rest } = failure;
+  const { subject, state: _state, cause, detail, mechanism, ...rest } = failure;
   const kind = failureKindOf(subject);
   return {
     check: unnumberedNameOf(subject),
@@ -80,6 +88,7 @@ export function jsonOfFailure(failure: Failure): FailureJson {
     trouble: troubleOf(cause),
     detail: String(detail),
     ...rest,
+    ...(mechanism && { mechanism: jsonOfMechanism(mechanism) }),
     ...(isOfSteps(failure) && { isStep: true }),
     ...(looksOnce(failure) && { isFinal: true }),
   };

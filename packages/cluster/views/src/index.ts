@@ -89,4 +89,4 @@ export { detailLines, effectText, isPredicted, lengthText } from './outage-words
 export { TerminalLines } from './timeline/terminal-lines.js';
 export type { TerminalState } from './timeline/terminal-lines.js';
 export { type CauseRow, type ExplainedCheck, type ProvedCause, type Repeated, type Suspect, causeLines, causeRows,
-  isNeededFault } from './proved-cause.js';
+  isNeededFault, jsonOfMechanism } from './proved-cause.js';

@@ -56,6 +56,11 @@ export interface ExplainedCheck {
   readonly mechanism?: Omit<Mechanism, 'text'> & { readonly text: string };
 }
 
+export const jsonOfMechanism = (mechanism: Mechanism): NonNullable<ExplainedCheck['mechanism']> => ({
+  ...mechanism,
+  text: String(mechanism.text),
+});
+
 const LABEL_COLUMNS = 12;
 
 export const causeLines = (check: ExplainedCheck): string[] =>

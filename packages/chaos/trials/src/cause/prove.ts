@@ -1,7 +1,7 @@
 // Runs the repetitions that the experiment asks for: in this thread and within a budget, or from a shared start.
 
 import { findMechanisms } from '@netreel/lab';
-import { type ExplainedCheck, faultIdOf } from '@netreel/views';
+import { type ExplainedCheck, faultIdOf, jsonOfMechanism } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
 import { threadCpuMs } from '../cpu-time.js';
 import { type Failed, type Tested, experiment } from './experiment.js';
@@ -79,7 +79,7 @@ function withMechanisms(run: RepeatedRun, { causes, isCutShort, reproduced, resu
   const mechanisms = findMechanisms(proved, { scenario: run.scenario, results, isHarmless }, () => trialOf(run, {}));
   const explained = causes.map((cause, place) => {
     const found = mechanisms[proved.indexOf(reproduced[place]!)];
-    return { ...(cause && { cause }), ...(found && { mechanism: { ...found, text: String(found.text) } }) };
+    return { ...(cause && { cause }), ...(found && { mechanism: jsonOfMechanism(found) }) };
   });
   return { explained, isCutShort };
 }
