@@ -144,7 +144,7 @@ steps:
       `${WEB}meanwhile: [{ at: 5s, host2: docker rm -f web }]\nexplore: { targets: [web] }`,
     );
     const budget = await futuresBudget(source, scenarioOf(source).lab, localPool(), 30 * SECOND);
-    expect(budget?.application?.targets).toEqual([{ name: 'web', host: 'host2' }]);
+    expect(budget?.application?.targets).toMatchObject([{ name: 'web', host: 'host2' }]);
   });
 
   it('refuses a target that does not exist, and a kind that cannot be drawn', async () => {

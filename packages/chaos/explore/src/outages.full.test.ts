@@ -18,7 +18,7 @@ async function prepared(file: object) {
 const NETWORK = { host1: 'docker network create net' };
 const run = (name: string, rest: string) => ({ host1: `docker run -d --name ${name} --network net ${rest}` });
 
-it('stops, kills and silently loses one container of each service that another one uses', async () => {
+it('stops each service that another one uses, then kills one of its containers, and silently loses it', async () => {
   const { budget } = await prepared({
     steps: [
       NETWORK,
@@ -43,7 +43,7 @@ it('stops, kills and silently loses one container of each service that another o
       .join(', '),
   );
   expect(faults).toEqual([
-    'restart: web1',
+    'restart: web1, restart: web2',
     'restart: db',
     'kill: web1',
     'kill: db',

@@ -11,7 +11,7 @@ import { type FaultStep, faultStep } from './step.js';
 /** Clients have this part of `between` to connect. */
 const CONNECTING_SHARE = 1 / 8;
 
-/** The long stops of all servers, then their kills, then their silent losses. One container stands for a service. */
+/** The long stops of all services with clients, then a kill of one container of each, then its silent loss. */
 export function outagePlans(budget: Budget): Plan[] {
   const {
     application,
@@ -20,7 +20,8 @@ export function outagePlans(budget: Budget): Plan[] {
     lastingNs,
     kinds,
   } = budget;
-  const servers = byService(application?.targets.filter(({ isServer }) => isServer) ?? []).map(([first]) => first!);
+  const services = byService(application?.targets.filter(({ isServer }) => isServer) ?? []);
+  const servers = services.map(([first]) => first!);
   const at = from + Math.floor(((to - from) * CONNECTING_SHARE) / GRAIN_NS) * GRAIN_NS;
   const longestNs = clippedLength(lastingNs[1], at, budget);
   const fault = (kind: string, target: Target, ns: number, afterNs = 0): FaultStep[] =>
@@ -35,7 +36,8 @@ export function outagePlans(budget: Budget): Plan[] {
     return [...cut, ...(mayDie ? fault('kill', server, deadNs, GRAIN_NS) : [])];
   };
   return [
-    ...servers.map((server) => fault('restart', server, longestNs)),
+    // A replica that goes on would hide the stop from its service's clients.
+    ...services.map((replicas) => replicas.flatMap((each) => fault('restart', each, longestNs)).slice(0, most)),
     ...servers.map((server) => fault('kill', server, Math.min(lastingNs[0], longestNs))),
     ...servers.map(silentLoss),
   ]
