@@ -22,6 +22,12 @@ compose: compose.yaml
 steps:
   - workload: { name: visits, from: host1, to: 'http://host1:8080/', rate: 1/s, for: 10s }
 `,
+  'loop.yaml': `hosts: 1
+steps:
+  - host1: docker network create net
+  - host1: docker run -d --name app --network net busybox sh -c 'while :; do wget -qO- db; done 2>/dev/null'
+  - wait: 5s
+`,
   // Without a terminal the first line comes after ten seconds.
   'terminal.cjs': 'process.stderr.isTTY = true;',
 };
@@ -35,25 +41,30 @@ beforeAll(async () => {
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
 });
 
+async function expectProgress(line: string, wanted: RegExp): Promise<void> {
+  const child = startNetreel(line.split(' '), {
+    home: join(folder, 'home'),
+    cwd: folder,
+    environment: { NETREEL_IMAGE_STORE: store },
+    nodeFlags: ['--require', './terminal.cjs'],
+  });
+  child.stdout.resume();
+  let output = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    output += text;
+    if (wanted.test(output)) child.kill('SIGKILL');
+  });
+  await once(child, 'close');
+  expect(output).toMatch(wanted);
+}
+
 it.each(['run shop.yaml', 'init', 'drill shop.yaml --parallel 1', 'explore shop.yaml --runs 1 --parallel 0'])(
   '%s names a busy program',
-  async (line) => {
-    const child = startNetreel(line.split(' '), {
-      home: join(folder, 'home'),
-      cwd: folder,
-      environment: { NETREEL_IMAGE_STORE: store },
-      nodeFlags: ['--require', './terminal.cjs'],
-    });
-    child.stdout.resume();
-    let output = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      output += text;
-      if (BUSY_LINE.test(output)) child.kill('SIGKILL');
-    });
-    await once(child, 'close');
-    expect(output).toMatch(BUSY_LINE);
-  },
+  (line) => expectProgress(line, BUSY_LINE),
 );
+
+it('run names a container that loops on a failing lookup', () =>
+  expectProgress('run loop.yaml', /app is looping: it repeats failing lookups of db without a pause/));
 
 it('init gives up at its budget, and names the program', () => {
   writeFileSync(join(project, 'compose.yaml'), FILES['compose.yaml'].replace('i=$$((i+1))', 'echo >/dev/null'));
