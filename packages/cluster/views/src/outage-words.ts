@@ -49,6 +49,7 @@ export function detailLines(
 ): string[] {
   const { cause, causes = [], fromMs = changeMs, untilMs, connections, gap } = effect;
   if (isPredicted(effect) && connections.length === 0) return [];
+  const isDoubt = isPredicted(effect) && effect.kind === 'unknown';
   const others = causes
     .map((each, place) => ({ ...each, forMs: (causes[place + 1]?.atMs ?? untilMs ?? Infinity) - each.atMs }))
     .filter(({ text, forMs }) => text !== cause && (isWhole || forMs >= CAUSE_MS_MIN));
@@ -57,7 +58,9 @@ export function detailLines(
   const shown = isWhole ? others : [...others].sort((a, b) => b.forMs - a.forMs).slice(0, CAUSES_SHOWN);
   return [
     ...(fromMs - changeMs > SAME_TIME_MS ? [`from ${timeOf(fromMs)}`] : []),
-    ...(gap === undefined ? [] : [`the cause may lie in a gap of the clone: ${gap}`]),
+    ...(gap === undefined
+      ? []
+      : [`${isDoubt ? 'a gap of the clone' : 'the cause may lie in a gap of the clone'}: ${gap}`]),
     ...others
       .filter((each) => shown.includes(each))
       .map(({ atMs, text, forMs }) => `from ${timeOf(atMs)} ${lasting(atMs, forMs)}, the cause is another: ${text}`),

@@ -52,6 +52,29 @@ export function unheard(scene: Scene, node: number, announced: Announced): Expla
   };
 }
 
+/** Says why the balancer of a host lacks running tasks of the service at that address and port, if it does. */
+export function missingBackends(scene: Scene, node: number, address: Address, port: number): string | undefined {
+  for (const network of scene.networks(node)) {
+    const service = network.ingress ? publisherOf(scene, address, port, node) : scene.servicesAt(network, address)[0];
+    const tasks = scene.containers.filter((each) => service !== undefined && serviceOf(each) === service);
+    const isAnnounced = (task: Resident, heardBy: number): boolean =>
+      liveNames(scene.host(heardBy)!.gossip, network.id).some(({ value }) => value.name === task.container!.name);
+    const missing = tasks.filter((each) => isAnnounced(each, each.node) && !isAnnounced(each, node));
+    if (missing.length === 0) continue;
+    const { text } = unheard(scene, node, { owner: missing[0]!, network, table: 'endpoint_table' });
+    const lack = `${missing.length} of the ${tasks.length} tasks of ${service}`;
+    return `the balancer on ${scene.nodeName(node)} lacks ${lack}: ${text}`;
+  }
+  return undefined;
+}
+
+/** The service behind a port of the routing mesh, if the address is the host's. */
+function publisherOf(scene: Scene, address: Address, port: number, node: number): string | undefined {
+  if (scene.holders(address, node)[0]?.netns !== HOST_NETNS) return undefined;
+  const services = [...(scene.swarmStore()?.services.values() ?? [])];
+  return services.find(({ endpoint }) => endpoint?.ports.some(({ published }) => published === port))?.name;
+}
+
 /** The host `node` still has the record of an endpoint with that address, which the endpoint's own host has deleted. */
 export function outlivedRecord(scene: Scene, node: number, network: NetworkRow, address: Address, name?: string) {
   const record = liveNames(scene.host(node)!.gossip, network.id).find(

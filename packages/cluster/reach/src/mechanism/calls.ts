@@ -21,7 +21,11 @@ export interface Call {
   readonly isOpening: boolean;
   /** The SYNs that the client has sent. */
   openings: number;
+  /** When the server and the client have each got the other's SYN. */
+  acceptedAt?: SimTime;
   connectedAt?: SimTime;
+  /** The client has sent data. Some servers speak first. */
+  hasAsked: boolean;
   /** When the client's data reached the server. */
   arrivedAt?: SimTime;
   /** The server was paused then, or when the client gave up. */
@@ -34,6 +38,10 @@ export interface Call {
 }
 
 const OF_DOCKER: ReadonlySet<number> = new Set([DNS_PORT, GOSSIP_PORT, CLUSTER_PORT]);
+
+/** From when the client has waited for the server's program, and no longer for the network. */
+export const heldFrom = ({ hasAsked, arrivedAt, acceptedAt }: Call): SimTime | undefined =>
+  hasAsked ? arrivedAt : acceptedAt;
 
 export class Calls {
   /** In the order of their beginnings. */
@@ -59,7 +67,11 @@ export class Calls {
     const connection = this.originOf(sighting.connection);
     const call = this.latest.get(connection);
     const hasData = packet.protocol !== 'tcp' || packet.hasData === true;
-    if (isReply) return call && seeReply(call, sighting, hasData);
+    if (isReply) {
+      if (call?.isOpening && call.acceptedAt === undefined && isFirst && !hasData && !packet.isClosing)
+        this.accept(call, place, at);
+      return call && seeReply(call, sighting, hasData);
+    }
     if (link !== undefined) {
       if (link.kind !== 'loopback' && !this.ends.at(place).container) this.passing = sighting;
       if (call !== undefined && hasData && isAddressee(link, packet)) this.arrive(call, place, at);
@@ -74,7 +86,7 @@ export class Calls {
       const client = this.ends.at(place);
       if (!(hasData || isOpening) || (protocol === 'neighbour' && client.container === undefined)) return;
       const server = call?.server ?? this.ends.behind(place.node, packet.target, packet.targetPort);
-      const next = { connection, client, server, beganAt: at, isOpening, openings: 1 };
+      const next = { connection, client, server, beganAt: at, isOpening, openings: 1, hasAsked: hasData };
       this.all.push(next);
       this.latest.set(connection, next);
     } else if (isOpening) {
@@ -82,7 +94,16 @@ export class Calls {
     } else if (call.ending === undefined && packet.isClosing === true) {
       end(call, 'given-up', at);
       call.isFrozen ||= isPaused(call.server);
+    } else {
+      call.hasAsked ||= hasData;
     }
+  }
+
+  /** A host accepts the connection for a published port that docker-proxy serves. */
+  private accept(call: Call, place: Place, at: SimTime): void {
+    call.server = this.ends.at(place);
+    call.acceptedAt = at;
+    call.isFrozen = isPaused(call.server);
   }
 
   /** A host and a balancer have the address too, before their NAT passes the packet on. */

@@ -5,7 +5,7 @@ import type { Explanation } from '../explain/cause.js';
 import { explainLoss } from '../explain/explain.js';
 import { isSamePlace } from '../explain/scene.js';
 import type { LostFlow, LostPacket } from '../lost/flow.js';
-import type { Call, Calls } from './calls.js';
+import { type Call, type Calls, heldFrom } from './calls.js';
 import type { End, Ends } from './ends.js';
 import {
   type Finding,
@@ -124,10 +124,11 @@ export class Chain {
 
   /** What has happened to the server while it had the request. */
   private inServer(call: Call, waitedUntil: SimTime, isLate: boolean): Finding | undefined {
-    const { server, client, arrivedAt, ending } = call;
+    const { server, client, ending } = call;
+    const arrivedAt = heldFrom(call);
+    if (server.container !== undefined && (arrivedAt !== undefined || ending === 'answered')) this.parties.add(server);
     if (arrivedAt === undefined) return undefined;
     const until = Math.min(call.repliedAt ?? NEVER, waitedUntil);
-    if (server.container !== undefined) this.parties.add(server);
     // Of a host's own connections, only those to its containers can be docker-proxy's.
     const isOnward = ({ call: onward }: Attempt): boolean =>
       server.container !== undefined || onward?.server.place?.node === server.place!.node;
@@ -136,7 +137,7 @@ export class Chain {
       isLate || onward?.ending !== 'answered' || onward.endedAt! > until
         ? Math.max((until - arrivedAt) / 2, isLate ? 1 : WAIT_MIN_NS)
         : NEVER;
-    const attempts = this.attemptsOf(server, arrivedAt, until).filter(isOnward);
+    const attempts = this.attemptsOf(server, call.acceptedAt ?? arrivedAt, until).filter(isOnward);
     const onward = firstOf(attempts, (each) => this.troubleOf(server, each, lateNsOf(each), until));
     if (onward !== undefined) return { ...onward, text: `${client.name} called ${server.name}; ${onward.text}` };
     const refusal = this.refusalOf(server, arrivedAt);
@@ -151,7 +152,7 @@ export class Chain {
   }
 }
 
-const isArp = ({ connection }: Call): boolean => connection.asked.protocol === 'neighbour';
+export const isArp = ({ connection }: Call): boolean => connection.asked.protocol === 'neighbour';
 
 /** Undefined unless the client asks its own link for an address that nobody has. */
 function vacancyOf({ client, connection: { asked, clientAddress } }: Call, { scene }: Ends): Explanation | undefined {

@@ -3,10 +3,11 @@
 import { HOST_NETNS } from '@netreel/host';
 import { NEVER, type SimTime } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
+import { formatEndpoint } from '../explain/header.js';
 import { withoutLeader } from '../explain/leader.js';
 import { isSelected } from '../matrix.js';
 import type { Target } from '../trace/target.js';
-import { type Attempt, Chain, type Seen, WAIT_MIN_NS, firstOf } from './chain.js';
+import { type Attempt, Chain, type Seen, WAIT_MIN_NS, firstOf, isArp } from './chain.js';
 import { type End, type Ends, serviceNameOf } from './ends.js';
 import { type Finding, about, finding } from './findings.js';
 import type { Client, OfCommand, OfLostWrites, OfRequest } from './inquiry.js';
@@ -45,11 +46,13 @@ export function ofCommand(inquiry: OfCommand, entered: readonly End[], seen: See
   const found = firstOf(attempts, ({ client, attempt }) => {
     const { call, flow } = attempt;
     // A later answer of the same server shows that the command has got over a trouble.
-    const name = call?.server.name ?? flow!.lookup!.name;
-    if (answering.has(name)) return undefined;
+    const name = call
+      ? formatEndpoint(call.connection.asked.target, call.connection.asked.targetPort)
+      : flow.lookup!.name;
+    if (answering.has(name) || (call && isArp(call) && answering.size > 0)) return undefined;
     const isAnswered = call?.ending === 'answered' && call.endedAt! <= until;
     if (isAnswered && call.connection.asked.protocol === 'tcp')
-      for (const each of [call.server.name, ...call.server.aliases]) answering.add(each);
+      for (const each of [name, ...call.server.aliases]) answering.add(each);
     const hasGivenUp = inquiry.isLate && attempt === attempts[0]!.attempt && !isAnswered && call?.ending !== 'closed';
     return chain.troubleOf(client, attempt, hasGivenUp ? Math.max((until - from) / 4, WAIT_MIN_NS) : NEVER);
   });
@@ -72,7 +75,7 @@ export function ofLostWrites(
   for (const attempt of chain.attemptsOf(client, from, until)) chain.troubleOf(client, attempt, NEVER);
   // A server that calls another one may keep its data there.
   const stores = [...chain.parties].filter(
-    (end) => end.container !== undefined && !seen.calls.all.some((call) => call.client === end),
+    (end) => end.container !== undefined && !seen.calls.all.some((call) => call.client === end && !isArp(call)),
   );
   return firstOf(stores, (store) => {
     const { startedAt = 0 } = store.container!;

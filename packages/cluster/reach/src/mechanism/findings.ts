@@ -8,7 +8,7 @@ import type { Explanation } from '../explain/cause.js';
 import { traitsOf } from '../explain/ids.js';
 import type { LostFlow } from '../lost/flow.js';
 import { halfOpen } from '../trace/kept-connections.js';
-import type { Call } from './calls.js';
+import { type Call, heldFrom } from './calls.js';
 import { type End, type Ends, serviceNameOf } from './ends.js';
 import type { Held } from './held.js';
 
@@ -66,7 +66,7 @@ function fateOf(
 /** The client has waited until `until`. */
 export function lateAnswer(call: Call, until: SimTime): Finding {
   const { client, server, beganAt, connectedAt, connection, isFrozen } = call;
-  const [arrivedAt, repliedAt] = [call.arrivedAt, call.repliedAt].map((at = until) => Math.min(at, until));
+  const [arrivedAt, repliedAt] = [heldFrom(call), call.repliedAt].map((at = until) => Math.min(at, until));
   const heldNs = repliedAt! - arrivedAt!;
   const isAnswered = call.ending === 'answered' && call.endedAt! < until + MILLISECOND;
   const wait = `${client.name} waited ${about(until - beganAt)} ${isAnswered ? '' : 'in vain '}for ${server.name}`;
@@ -82,7 +82,7 @@ export function lateAnswer(call: Call, until: SimTime): Finding {
     2 * heldNs < until - beganAt
       ? `, while packets were under way${ofNetwork.length > 0 ? ': ' : ''}${ofNetwork.join(', ')}`
       : isFrozen
-        ? ', which was frozen: its kernel took the request, and no program read it'
+        ? ', which was frozen: its kernel kept the connection, and no program served it'
         : `, which held the request for ${about(heldNs)}`;
   return finding('late-answers', [client, server], `${wait}${how}`);
 }

@@ -10,6 +10,7 @@ import { narrowPath, narrowTunnelCaveat } from '../explain/causes/mtu.js';
 import { idleLimitSeconds } from '../explain/causes/expired-state.js';
 import { explainLoss, wrongAnswer } from '../explain/explain.js';
 import { withFullTunnel, withOtherWayBack } from '../explain/full-tunnel.js';
+import { missingBackends } from '../explain/gossip.js';
 import { formatEndpoint } from '../explain/header.js';
 import { traitsOf } from '../explain/ids.js';
 import { Scene, networkName } from '../explain/scene.js';
@@ -171,6 +172,8 @@ class Follower {
     };
     while (tries.length < tasks) tryOnce();
     while (tries.some(([, { isByChance }]) => isByChance) && tries.length < tasks * ATTEMPTS_MAX) tryOnce();
+    const lack = balancer && missingBackends(this.scene, balancer.node, address, this.target.port);
+    if (lack !== undefined) this.caveats.push(lack);
     return [...new Set(tries.map(([holder]) => holder))].map((holder) =>
       this.outcomeOf(
         address,

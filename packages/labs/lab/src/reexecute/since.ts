@@ -1,10 +1,9 @@
-// Finds the event after which a trace has had its present answer, by tracing at earlier moments.
+// Names the event after which a trace has had its present answer.
 
 import type { ApiRequest } from '@netreel/docker-api';
 import { hostEvents, hostInputs } from '@netreel/host/records';
-import { type Resident, type Target, type TraceAnswer, traceState } from '@netreel/reach';
 import { ReportRedaction } from '@netreel/share';
-import { MILLISECOND, SECOND, type SimTime, isRecord } from '@netreel/sim';
+import { MILLISECOND, type SimTime, isRecord } from '@netreel/sim';
 import { type LabFold, Names, type Placed, QUIET_KINDS, RECORD_KINDS, callWords, tellRecord } from '@netreel/views';
 import { SAME_FAULT_NS } from '../past/index/fault-spans.js';
 import { LineSearch } from '../past/index/line-search.js';
@@ -16,6 +15,7 @@ import type { Seeker } from '../past/seek.js';
 import { decodeStored } from '../past/stored-order.js';
 import { tableChanges } from '../past/table-changes.js';
 import { rootOf } from './cause-chain.js';
+import { ChangeSearch, type Present, SETTLED_NS, isByChance, isOrder } from './change-search.js';
 import { RestoreError } from './restorer.js';
 
 export interface Since {
@@ -26,21 +26,9 @@ export interface Since {
   readonly because: string | null;
 }
 
-/** A trace, with the tables and the parties of its moment. */
-export interface Present {
-  readonly answer: TraceAnswer;
-  readonly target: Target;
-  readonly fold: LabFold;
-  readonly sender: Resident;
-  readonly residents: readonly Resident[];
-}
-
 const KINDS: ReadonlySet<string> = new Set(['command', 'fault', 'container', 'service', 'network', 'swarm']);
 const EVENTS_MAX = 10_000;
-/** The latest commands and faults are each tried, until the copies have had so many senders in all. */
-const SENDERS_TRIED_IN_TURN = 200;
-/** An event has had its effects on the tables after this time. */
-const SETTLED_NS = SECOND;
+const RECORDS_MAX = 100;
 /** A longer chain of frames is a transfer. Its segments are caused by other flows too, with which it shares queues. */
 const CAUSING_FRAMES_MAX = 200;
 
@@ -69,125 +57,31 @@ export async function findSince(seeker: Seeker, index: RunIndex, present: Presen
   }
   const fault = (await search.presentFault(at)) ?? search.earlierFault;
   const line = lineAt(lines, at, fault);
-  const later = line.kind === 'fault' && fault !== undefined ? undefined : await search.delayedChange(at);
   const isGenerated = replayed !== undefined && at < replayed.until && answer.at >= replayed.from;
-  const change = isGenerated ? changeAt(replayed, later ?? at) : undefined;
+  // The commands of a replay stand for one recorded change, so only a long delay tells another one.
+  const later = await search.delayedChange(at, isGenerated ? SETTLED_NS : MILLISECOND);
+  const change = isGenerated ? changeAt(replayed, line.kind === 'fault' && fault ? at : (later ?? at)) : undefined;
   if (change !== undefined && change === began)
     return answer.state === 'open' ? null : { at: began.at, event: began.text, because: null };
-  const upTo = Math.min(at + SETTLED_NS, (lines.find((each) => each.at > at)?.at ?? answer.at + 1) - 1);
+  const sinceOfRun = async (): Promise<Since> => {
+    const own = await search.decidingFault(later ?? at);
+    if (own !== undefined && !(later === undefined && isOrder(line) && line.kind !== 'fault'))
+      return { at: own.at, event: own.text, because: null };
+    const delayed = later === undefined ? [] : await recordsUpTo(index, later);
+    const isOwn = later === undefined || (later - at <= SETTLED_NS && (await leadsTo(seeker, line, delayed)));
+    if (!isOwn) return sinceTimeOut(fold, delayed[0], later);
+    const upTo = Math.min(at + SETTLED_NS, (lines.find((each) => each.at > at)?.at ?? answer.at + 1) - 1);
+    return sinceOf(rewinder, line, upTo, isGenerated);
+  };
   const since = change
-    ? { at: later ?? at, event: change.text, because: null }
-    : await (later === undefined ? sinceOf(rewinder, line, upTo, isGenerated) : sinceTimeOut(index, fold, later));
+    ? { at: line.kind === 'fault' && fault ? at : (later ?? at), event: change.text, because: null }
+    : await sinceOfRun();
   const commands = [...all.filter(isOrder).map(({ text }) => text), since.event, since.because ?? ''];
   const { event, because } = new ReportRedaction({ lab: seeker.lab, beside: commands }).mask(since);
   return { at: since.at, event: firstLine(event), because: because && firstLine(because) };
 }
 
 const firstLine = (text: string): string => text.trimEnd().replace(/\n.+/s, ' …');
-
-class ChangeSearch {
-  /** The rule that was the cause before the change. */
-  earlierFault: string | undefined;
-  /** Of all events, the earliest first. */
-  private readonly moments: readonly SimTime[];
-
-  constructor(
-    private readonly rewinder: Rewinder,
-    private readonly present: Present,
-    private readonly lines: readonly EventLine[],
-  ) {
-    this.moments = momentsOf(lines);
-  }
-
-  /** Goes back over the likely moments to one before which the answer differed, and then searches what follows it. */
-  async latest(): Promise<SimTime | undefined> {
-    const { moments, rewinder, present } = this;
-    const inTurn = momentsOf(this.lines.filter(isOrder)).slice(
-      -Math.ceil(SENDERS_TRIED_IN_TURN / present.residents.length),
-    );
-    const likely = new Set([moments[0], ...this.serverStarts(), ...inTurn]);
-    const places = [...moments.keys()].filter((place) => likely.has(moments[place]));
-    let same = moments.length;
-    for await (const fold of rewinder.backwards(places.map((place) => moments[place]! - 1))) {
-      const place = places.pop()!;
-      if (!(await this.isSameAt(moments[place]! - 1, fold))) {
-        await rewinder.keep(moments[place]! - 1);
-        return moments[await this.bisect(place, same)];
-      }
-      same = place;
-    }
-    return undefined;
-  }
-
-  /** The rule that is the cause now, if any fault begins or ends at the moment. */
-  async presentFault(moment: SimTime): Promise<string | undefined> {
-    if (!this.lines.some(({ at, kind }) => at === moment && kind === 'fault')) return undefined;
-    return (await this.stateAt(this.present.answer.at))?.cause?.fault;
-  }
-
-  /** When the answer changed, to a millisecond, if that was well after the last event before the change. */
-  async delayedChange(eventAt: SimTime): Promise<SimTime | undefined> {
-    let other = eventAt + SETTLED_NS;
-    let same = (this.moments.find((at) => at > eventAt) ?? this.present.answer.at + 1) - 1;
-    if (other >= same || (await this.isSameAt(other))) return undefined;
-    await this.rewinder.keep(other);
-    while (same - other > MILLISECOND) {
-      const middle = other + Math.floor((same - other) / 2);
-      if (await this.isSameAt(middle)) same = middle;
-      else other = middle;
-    }
-    return same;
-  }
-
-  /** The latest start among the containers at which the paths end. */
-  private serverStarts(): SimTime[] {
-    const { answer, residents } = this.present;
-    const servers = new Set(answer.path.map(({ server }) => server));
-    const starts = residents
-      .filter(({ name }) => servers.has(name))
-      .flatMap(({ container }) => container?.startedAt ?? []);
-    return starts.sort((a, b) => a - b).slice(-1);
-  }
-
-  /** The answer differed before the moment at `other`, and was the present one before that at `same`. */
-  private async bisect(other: number, same: number): Promise<number> {
-    // A likely moment is mostly that of the change itself.
-    for (let next = other + 1; next < same; next = Math.ceil((other + same) / 2)) {
-      if (await this.isSameBefore(next)) same = next;
-      else {
-        other = next;
-        if (same - other > 2) await this.rewinder.keep(this.moments[other]!);
-      }
-    }
-    return other;
-  }
-
-  private isSameBefore(place: number): Promise<boolean> {
-    return this.isSameAt(this.moments[place]! - 1);
-  }
-
-  private async stateAt(at: SimTime, fold?: LabFold): Promise<ReturnType<typeof traceState>> {
-    return traceState(fold ?? (await this.rewinder.tablesAt(at)), at, this.present.answer.from, this.present.target);
-  }
-
-  private async isSameAt(at: SimTime, fold?: LabFold): Promise<boolean> {
-    const { answer } = this.present;
-    const earlier = await this.stateAt(at, fold);
-    const isSame = isByChance(earlier)
-      ? earlier!.state === 'unknown' || answer.state === 'open'
-      : earlier?.state === answer.state && earlier.cause?.id === answer.cause?.id;
-    if (!isSame) this.earlierFault = earlier?.cause?.fault;
-    return isSame;
-  }
-}
-
-/** A link's random loss strikes one trace and spares the next, with no event between them. */
-const isByChance = (traced: { readonly cause?: { readonly id: string } | null | undefined } | undefined): boolean =>
-  traced?.cause?.id === 'link-loss';
-
-const momentsOf = (lines: readonly EventLine[]): SimTime[] => [...new Set(lines.map(({ at }) => at))];
-
-const isOrder = ({ kind, isCommandStart }: EventLine): boolean => kind === 'fault' || isCommandStart === true;
 
 /** The first line of a moment. Of the rules that begin or end together, as a partition's do, it is that of `fault`. */
 function lineAt(lines: readonly EventLine[], at: SimTime, fault: string | undefined): EventLine {
@@ -219,7 +113,11 @@ async function sinceOf(rewinder: Rewinder, line: EventLine, upTo: SimTime, isGen
   const event = changes.find(({ node }) => node === line.node)?.text ?? (kind === 'container' ? text : undefined);
   if (isGenerated) return { at, event: event ?? `${seeker.lab.nodes[line.node]!.name} changed`, because: null };
   if (event !== undefined) return { at, event, because: order.text };
-  return { at, event: own === undefined ? order.text : `the end of ${order.text}`, because: null };
+  if (own !== undefined) return { at, event: `the end of ${order.text}`, because: null };
+  if (at - root.record.at <= SETTLED_NS) return { at, event: order.text, because: null };
+  // Packets of other programs can join a long chain, as when they share a queue or an ARP request.
+  const isDirect = isOrigin(await rootOf(seeker, line, 0));
+  return { at, event: text, because: isDirect ? order.text : null };
 }
 
 const isOrigin = (placed: Placed | undefined): boolean =>
@@ -253,11 +151,30 @@ async function orderOf(rewinder: Rewinder, { node, record }: Placed): Promise<{ 
   return { text: isCall ? callWords(request, names) : text.replace(/ \([A-Z]+ \/\S*\)$/, ''), isCall };
 }
 
-/** The last change of any table in the millisecond up to `at`. Some state expires without a record. */
-async function sinceTimeOut(index: RunIndex, { lab }: LabFold, at: SimTime): Promise<Since> {
+/** The changes of any table in the millisecond up to `at`, the earliest first. */
+async function recordsUpTo(index: RunIndex, at: SimTime): Promise<EventLine[]> {
   const kinds = new Set(RECORD_KINDS.filter((kind) => !QUIET_KINDS.includes(kind)));
-  const { lines } = await new LineSearch(index).around({ at, before: 1, after: 0, kinds, text: '' });
-  const line = lines.find((each) => each.at >= at - MILLISECOND);
+  const { lines } = await new LineSearch(index).around({ at, before: RECORDS_MAX, after: 0, kinds, text: '' });
+  return lines.filter((each) => each.at >= at - MILLISECOND);
+}
+
+/** Whether the command or fault behind an event has also led to the first or the last of these changes. */
+async function leadsTo(seeker: Seeker, line: EventLine, changes: readonly EventLine[]): Promise<boolean> {
+  const originOf = async (place: EventLine | undefined): Promise<string | undefined> => {
+    const root = place && (await rootOf(seeker, place, CAUSING_FRAMES_MAX));
+    return root && isOrigin(root) ? `${root.node} ${root.record.sequence}` : undefined;
+  };
+  try {
+    const origin = await originOf(line);
+    return origin !== undefined && [await originOf(changes[0]), await originOf(changes.at(-1))].includes(origin);
+  } catch (error) {
+    if (error instanceof RestoreError) return false;
+    throw error;
+  }
+}
+
+/** Some state expires without a record. */
+function sinceTimeOut({ lab }: LabFold, line: EventLine | undefined, at: SimTime): Since {
   const event = line ? `${lab.nodes[line.node]!.name}: ${line.text}` : 'a time limit ran out';
   return { at: line?.at ?? at, event: `${event}, with no command at that time`, because: null };
 }

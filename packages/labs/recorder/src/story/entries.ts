@@ -9,6 +9,8 @@ import { type Edge, type Period, endMsOf } from './periods.js';
 /** A cause that lasts less is a step on the way to the next. */
 const CAUSE_MS_MIN = 1_000;
 const SAME_RECOVERY_MS = 1_500;
+/** A gap of the clone is no cause, so it is told beside this. */
+const NOT_JUDGED = 'nothing shows whether it works';
 
 /** The most telling of the `periods` come first. */
 export function entriesOf(
@@ -58,20 +60,21 @@ function effectsOf(periods: readonly Period[], blame: Blame, endMs: number): Sto
   for (const period of periods) {
     const { kind, label, start, end, isDoubt, pauses, requests, subjects = [] } = period;
     const basis = period.seenMs === undefined ? ('predicted' as const) : ('observed' as const);
-    const [causes, untilMs] = [causesOf(period, endMs), end?.atMs ?? null];
+    const told = period.causes.map((each) => (each.text === each.gap ? { ...each, text: NOT_JUDGED } : each));
+    const [causes, untilMs] = [causesOf({ ...period, causes: told }, endMs), end?.atMs ?? null];
     // A doubt is named for the place at which each connection meets it.
     const why = isDoubt || [causes.cause, causes.lastCause?.text];
     // The requests for several URLs are answered a moment apart.
     const isAlike = (each: Period): boolean => Math.abs(endMsOf(each) - endMsOf(period)) < SAME_RECOVERY_MS;
     const endKey = end?.sight === 'success' || end?.sight === 'handshake' ? endMsOf(periods.find(isAlike)!) : untilMs;
     const key = JSON.stringify([kind, basis, start.place, endKey, requests?.failed, why]);
-    const { gap } = period.causes.find(({ text }) => text === causes.cause) ?? {};
+    const { gap } = told.find(({ text }) => text === causes.cause) ?? {};
     const effect = effects.get(key) ?? {
       kind,
       basis,
       connections: [] as string[],
       ...causes,
-      ...(gap !== causes.cause && gap !== undefined && { gap }),
+      ...(gap !== undefined && { gap }),
       fromMs: start.atMs,
       untilMs,
       endedBy: end ? blame.ofEnd(end, start) : null,

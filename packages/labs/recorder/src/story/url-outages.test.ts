@@ -1,5 +1,6 @@
 import type { WatchedUrl } from '../record/seen/seen.js';
 import type { State } from '../record/stretch.js';
+import { entriesOf } from './entries.js';
 import type { Period } from './periods.js';
 import type { Track } from './tracks.js';
 import { watchOf, withUrls } from './url-outages.js';
@@ -123,6 +124,13 @@ it('names no gap of the clone as a cause, and tells it beside the outage', () =>
     text: 'it answers 500, and nothing recorded shows why',
     gap: 'unseen',
   });
+});
+
+it('tells a gap of the clone beside a period that nothing judges, and not as its cause', () => {
+  const causes = [{ atMs: 100_000, text: 'unseen', gap: 'unseen' }];
+  const period = { ...broken('db', 100), start: { atMs: 0, place: 0, ends: [] }, kind: 'unknown', causes } as const;
+  const [entry] = entriesOf(STATES, [{ text: '', sentences: [] }], [period], END_MS);
+  expect(entry!.effects).toMatchObject([{ kind: 'unknown', cause: 'nothing shows whether it works', gap: 'unseen' }]);
 });
 
 describe('the end of an outage of a port', () => {

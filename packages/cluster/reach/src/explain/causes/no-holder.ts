@@ -1,11 +1,13 @@
 // Nobody in the lab has the address.
 
-import { formatAddress } from '@netreel/wire';
+import { HOST_NETNS } from '@netreel/host';
+import type { LinkRow } from '@netreel/kernel';
+import { type Address, formatAddress } from '@netreel/wire';
 import { isClone, notCloned, unseenBy } from '../../unseen.js';
-import type { Cause, LossCause } from '../cause.js';
+import type { Cause, Loss, LossCause } from '../cause.js';
 import { endedAt } from '../ended.js';
 import { isIn } from '../routes.js';
-import { networkName } from '../scene.js';
+import { type Scene, networkName } from '../scene.js';
 import { otherSubnetText } from './overlap.js';
 
 const noHolder: LossCause = (loss, scene) => {
@@ -21,16 +23,16 @@ const noHolder: LossCause = (loss, scene) => {
     const text = `the packets leave the lab, which has no internet and nobody with the address ${address}`;
     return { id: 'outside-the-lab', subject: [address], text, fixes: [], isUnknown: true };
   }
-  if (!['neighbour-failed', 'no-carrier', 'no-tunnel-row'].includes(reason)) return undefined;
-  const link = scene.link(loss, loss.device);
+  // Docker's rule that admits packets to a container goes with that container, and leaves the one that drops them.
+  const isFiltered = reason === 'filtered' && loss.netns === HOST_NETNS && loss.packet.tunnel === undefined;
+  if (!isFiltered && !['neighbour-failed', 'no-carrier', 'no-tunnel-row'].includes(reason)) return undefined;
+  const link = isFiltered ? linkToward(loss, scene) : scene.link(loss, loss.device);
   const network = link && scene.networkOf(node, link);
-  const isOnLink = [...(link?.addresses ?? []), ...(link?.addresses6 ?? [])].some((own) =>
-    isIn(target, { network: own.address, prefix: own.prefix }),
-  );
+  if (isFiltered && network?.driver !== 'bridge') return undefined;
   if (unseenBy(scene.fold.lab).length > 0 && !/^(bridge|overlay)$/.test(network?.driver ?? '')) {
     return notCloned([address], `the packets leave for ${address}, which is none of the cloned machines`);
   }
-  if (!isOnLink) return undefined;
+  if (!isOnLink(link, target)) return undefined;
   const ended = endedAt(scene, network, target);
   const cause = { id: 'no-such-address', subject: [address], isVacant: true } as const;
   if (network === undefined)
@@ -49,5 +51,14 @@ const noHolder: LossCause = (loss, scene) => {
     ],
   };
 };
+
+/** The link of the namespace in whose subnet the packet's target lies. */
+const linkToward = (loss: Loss, scene: Scene): LinkRow | undefined =>
+  scene.links(loss).find((link) => isOnLink(link, loss.packet.target));
+
+const isOnLink = (link: LinkRow | undefined, target: Address): boolean =>
+  [...(link?.addresses ?? []), ...(link?.addresses6 ?? [])].some((own) =>
+    isIn(target, { network: own.address, prefix: own.prefix }),
+  );
 
 export const cause: Cause = { rank: 310, losses: [noHolder] };

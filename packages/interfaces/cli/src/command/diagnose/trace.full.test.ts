@@ -105,6 +105,56 @@ steps:
   });
 });
 
+describe('after a worker of a swarm was cut off, beside a ping and other commands', () => {
+  let run: string;
+  beforeAll(async () => {
+    run = await home.record(`name: cut
+hosts: 3
+swarm: true
+behaviour: { faithful: [failed-hosts-lose-names] }
+steps:
+  - host1: docker network create -d overlay --attachable ov
+  - host1: docker service create -q --name web --network ov --mode global nginx
+  - host1: docker run -dit --name box --network ov busybox
+  - host2: docker run -dit --name two --network ov busybox
+  - host1: docker exec -d box ping two
+  - { at: 20s, fault: { id: cut, partition: [[host2], [host1, host3]] } }
+  - { at: 30s, lift: cut }
+  - wait: 20s
+meanwhile:
+${[23, 24, 25, 26, 27, 28].map((second) => `  - { at: ${second}.1s, host1: docker exec box ping -c 1 box }`).join('\n')}
+`);
+  });
+
+  it('names the cut, also for what it has left behind, and no command of that time', async () => {
+    for (const at of ['29s', '49s'])
+      expect((await answerOf('box', 'two', { run, at })).since?.event).toMatch(/^fault requested, cut/);
+  });
+
+  it("says why the worker's balancer lacks tasks, and since when no connection goes to them", async () => {
+    const { text } = await trace('two', 'web:80', { run });
+    expect(text).toMatch(/the balancer on host2 lacks 2 of the 3 tasks of web: .* known bug moby\/moby#53141/);
+    expect(text).toMatch(/since {2}2\d\.\d+s: host2: knows: host\d is dead/);
+  });
+});
+
+it('names no later fault that has only hidden the cause, and no rule that has gone with its container', async () => {
+  const run = await home.record(`name: ended
+hosts: 2
+steps:
+  - host1: docker network create -o com.docker.network.bridge.gateway_mode_ipv4=routed --subnet 10.9.0.0/24 net
+  - host1: docker run -d --name web --network net --ip 10.9.0.5 -p 80 nginx
+  - host2: ip route add 10.9.0.0/24 via 192.168.65.11
+  - host1: docker stop web
+  - fault: { partition: [[host1], [host2]], for: 1s }
+  - wait: 5s
+`);
+  expect(await answerOf('host2', '10.9.0.5:80', { run })).toMatchObject({
+    cause: { id: 'stopped', text: 'web, which had the address 10.9.0.5, has exited with status 0' },
+    since: { event: '$ docker stop web' },
+  });
+});
+
 it('names the moment of a time-out, and not the command before it', async () => {
   const file = join(__dirname, '../../../../../../scenarios/gallery/home-server-over-wireguard.yaml');
   const run = await home.record(readFileSync(file, 'utf8'));
