@@ -107,7 +107,8 @@ steps:
   - fault: { power-loss: host1, restore: true, for: 2s }
   - wait: 15s
   - router: echo PUBLISH news hello | nc -w 1 host1 6379
-    expect: { stdout: ':1' }`,
+  - host2: docker logs reader
+    expect: { stdout: hello }`,
     'half-open',
     ['reader', 'db'],
     /the other end of reader's open connection from port \d+ is gone/,
@@ -203,6 +204,20 @@ const UNKNOWN: [name: string, scenario: string][] = [
   - fault: { kill: web, restore: true, for: 2s }
   - router: until curl -fsS host1; do sleep 1; done
     expect: { stdout: Goodbye }`),
+  ],
+  [
+    "a lost key beside another client's half-open connection",
+    `
+hosts: 2
+steps:
+  - host1: docker run -d --name db -p 6379:6379 redis:7
+  - host2: docker run -d --name reader redis:7 redis-cli -h host1 subscribe news
+  - router: echo SET key kept | nc -w 1 host1 6379
+  - wait: 2s
+  - fault: { power-loss: host1, restore: true, for: 2s }
+  - wait: 15s
+  - router: echo GET key | nc -w 1 host1 6379
+    expect: { stdout: kept }`,
   ],
   [
     "a command beside a workload's failures",

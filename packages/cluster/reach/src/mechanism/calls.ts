@@ -74,7 +74,8 @@ export class Calls {
     }
     if (link !== undefined) {
       if (link.kind !== 'loopback' && !this.ends.at(place).container) this.passing = sighting;
-      if (call !== undefined && hasData && isAddressee(link, packet)) this.arrive(call, place, at);
+      const isAtServer = call?.acceptedAt !== undefined && isSamePlace(call.server.place!, place);
+      if (call !== undefined && hasData && (isAtServer || isAddressee(link, packet))) this.arrive(call, place, at);
     } else if (isFirst && connection === sighting.connection) {
       this.seeSent(call, sighting, hasData);
     }
@@ -137,7 +138,7 @@ const isPassedOn = (came: Sighting, { connection, packet, place, at }: Sighting)
 function seeReply(call: Call, { isFirst, packet, place, link, at }: Sighting, hasData: boolean): void {
   const isAnswer = hasData || packet.isClosing === true;
   if (isFirst && isAnswer) call.repliedAt ??= at;
-  if (!isSamePlace(place, call.client.place!) || !isAddressee(link, packet)) return;
+  if (!isSamePlace(place, call.client.place!) || link === undefined) return;
   if (call.isOpening && !isAnswer) call.connectedAt ??= at;
   // A client that has only closed its own half still gets its answer.
   if (hasData && call.ending !== 'answered') end(call, 'answered', at);
@@ -151,7 +152,5 @@ function end(call: Call, ending: Call['ending'] & string, at: SimTime): void {
 
 const isPaused = ({ container }: End): boolean => container?.status === 'paused';
 
-/** `link` is the one by which the packet has come in, if it has. */
-const isAddressee = (link: LinkRow | undefined, { target }: Header): boolean =>
-  link !== undefined
-  && (link.kind === 'loopback' || [...link.addresses, ...link.addresses6].some(({ address }) => address === target));
+const isAddressee = (link: LinkRow, { target }: Header): boolean =>
+  link.kind === 'loopback' || [...link.addresses, ...link.addresses6].some(({ address }) => address === target);

@@ -1,6 +1,6 @@
 // Follows a failed call from its client through each server that has called another one, to the first trouble.
 
-import { MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
+import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { Explanation } from '../explain/cause.js';
 import { explainLoss } from '../explain/explain.js';
 import { isSamePlace } from '../explain/scene.js';
@@ -79,12 +79,6 @@ export class Chain {
     return this.refusalOf(end, this.seen.from) ?? firstOf(own, (each) => this.stateOfHeld(each));
   }
 
-  /** The broken connections of other clients of a server, such as those of its subscribers. */
-  stateOfClients({ service }: End): Finding | undefined {
-    const others = this.seen.held.all.filter(({ server }) => server.service === service);
-    return firstOf(others, (each) => this.stateOfHeld(each));
-  }
-
   private stateOfHeld(each: Held): Finding | undefined {
     const { held, ends, from, until } = this.seen;
     const { client, server, port, clientStartedAt } = each;
@@ -97,7 +91,8 @@ export class Chain {
           ? call.connection.asked.target === each.address
           : call.connection.asked.targetPort === port,
     );
-    if (last === undefined) return notReconnected(each, ends, until - Math.max(from, each.seenAt));
+    const idleNs = until - Math.max(from, each.seenAt);
+    if (last === undefined) return idleNs < SECOND ? undefined : notReconnected(each, ends, idleNs);
     return last.call === undefined ? failedLookup(client, last.flow) : this.lossOf(last.call);
   }
 

@@ -95,7 +95,7 @@ export function ofLostWrites(
 
 function stateOfParties(chain: Chain, parties: readonly End[]): Finding | undefined {
   const containers = parties.filter(({ container }) => container !== undefined);
-  return firstOf(containers, (end) => chain.stateOf(end)) ?? firstOf(containers, (end) => chain.stateOfClients(end));
+  return firstOf(containers, (end) => chain.stateOf(end));
 }
 
 function endOf({ host, container }: Client, ends: Ends): End | undefined {

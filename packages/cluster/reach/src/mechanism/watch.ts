@@ -1,16 +1,16 @@
 // Watches a run again for the mechanisms of its failed checks. Packets are followed only around each failure.
 
 import type { ContainerRow } from '@netreel/engine';
-import type { Activity } from '@netreel/host';
+import type { Activity, HostTables } from '@netreel/host';
 import { MILLISECOND, SECOND, type SimTime, Underlay } from '@netreel/sim';
 import type { LabFold, Mechanism } from '@netreel/views';
-import { FlowWatcher } from '../lost/flow-watcher.js';
-import { Calls } from './calls.js';
+import { SWARM_SERVICE } from '../parties.js';
 import { ofCommand, ofLostWrites, ofRequest } from './conclude.js';
 import { type End, Ends, serviceNameOf } from './ends.js';
 import type { Finding, Refusal } from './findings.js';
 import { HeldConnections } from './held.js';
-import type { Inquiry } from './inquiry.js';
+import type { Inquiry, OfCommand } from './inquiry.js';
+import { Packets } from './packets.js';
 
 /** A client that has lost its connection mostly tries again within this time. */
 const LEAD_NS = 5 * SECOND;
@@ -19,8 +19,7 @@ const LOOKS_MAX = 2000;
 
 interface Watched {
   readonly inquiry: Inquiry;
-  readonly watcher: FlowWatcher;
-  readonly calls: Calls;
+  readonly packets: Packets;
   readonly writes: Map<string, { writtenAt?: SimTime; syncedAt?: SimTime }>;
   /** The ids of the containers and execs on a command's host before it began. */
   earlier?: ReadonlySet<string>;
@@ -37,7 +36,7 @@ export class MechanismWatch {
   /** A lab stops only between two windows, so up to this time beside the moment that is asked for. */
   private readonly windowNs: SimTime;
   /** Those whose packets are followed now. */
-  watchers: readonly FlowWatcher[] = [];
+  followed: readonly Packets[] = [];
 
   /** A mechanism that blames one of the `harmless` rules of faults is left out. */
   constructor(
@@ -49,8 +48,8 @@ export class MechanismWatch {
     this.ends = new Ends(fold);
     this.held = new HeldConnections(this.ends);
     this.all = inquiries.map((inquiry) => {
-      const calls = new Calls(this.ends);
-      return { inquiry, calls, watcher: new FlowWatcher(fold, (sighting) => calls.see(sighting)), writes: new Map() };
+      const packets = new Packets(fold, this.ends, leadOf(inquiry));
+      return { inquiry, packets, writes: new Map() };
     });
   }
 
@@ -91,49 +90,54 @@ export class MechanismWatch {
   switchedOn(node: number, at: SimTime): void {
     this.boots.set(node, at);
     this.ends.renew();
-    for (const { watcher } of this.all) watcher.switchedOn();
+    for (const { packets } of this.all) packets.watcher.switchedOn();
   }
 
   private look(now: SimTime): void {
     this.ends.renew();
     this.held.look(this.fold().hosts(), now);
     for (const each of this.all) {
-      if (now >= each.inquiry.from - this.windowNs)
-        each.earlier ??= new Set(this.processesOf(each.inquiry).map(([id]) => id));
+      if (each.earlier === undefined && now >= each.inquiry.from - this.windowNs) {
+        const engine = this.engineOf(each.inquiry);
+        each.earlier = new Set([...(engine?.execs.keys() ?? []), ...(engine?.containers.keys() ?? [])]);
+        each.packets.makeRoom(now);
+      }
       if (each.isOver || now < each.inquiry.until + this.windowNs) continue;
       each.isOver = true;
       const found = this.conclude(each);
       if (found === undefined || (found.fault !== undefined && this.harmless(found.fault))) continue;
       each.mechanism = { kind: found.kind, services: found.services, text: found.text };
     }
-    this.watchers = this.all.flatMap(({ inquiry, watcher, isOver }) =>
-      isOver || now < leadOf(inquiry) ? [] : watcher,
+    this.followed = this.all.flatMap(({ inquiry, packets, isOver }) =>
+      isOver || now < leadOf(inquiry) ? [] : packets,
     );
   }
 
-  private conclude({ inquiry, watcher, calls, writes, earlier }: Watched): Finding | undefined {
+  private conclude({ inquiry, packets: { from, watcher, calls }, writes, earlier }: Watched): Finding | undefined {
     const { ends, held, refusals } = this;
     const { until } = inquiry;
-    const seen = { from: leadOf(inquiry), until, ends, held, refusals, calls, flows: watcher.finish(until) };
-    if (inquiry.kind === 'request') return ofRequest(inquiry, seen);
-    if (inquiry.kind === 'lost-writes') return ofLostWrites(inquiry, writes, this.boots, seen);
-    const node = this.fold().lab.nodes.findIndex(({ name }) => name === inquiry.host);
-    // One that was run with --rm has left the tables.
-    const gone = ends.containersOn(node).map((row) => [row.id, row] as const);
-    const entered = [...this.processesOf(inquiry), ...gone.filter(([, row]) => row.startedAt! >= inquiry.from)]
-      .filter(([id]) => !earlier!.has(id))
-      .flatMap(([, row]): End | [] => ends.withContainer(row) ?? []);
-    return ofCommand(inquiry, [...new Set(entered)], seen);
+    const seen = { from, until, ends, held, refusals, calls, flows: watcher.finish(until) };
+    if (inquiry.kind === 'command') return ofCommand(inquiry, this.enteredBy(inquiry, earlier!), seen);
+    if (from > inquiry.from) return undefined;
+    return inquiry.kind === 'request' ? ofRequest(inquiry, seen) : ofLostWrites(inquiry, writes, this.boots, seen);
   }
 
-  /** The execs on a command's host, by id, each with its container. */
-  private processesOf(inquiry: Inquiry): (readonly [string, ContainerRow])[] {
-    const engine = inquiry.kind === 'command' ? this.fold().host(inquiry.host ?? '')?.engine : undefined;
+  /** The containers on a command's host that are new, or have a new exec. A swarm starts its tasks by itself. */
+  private enteredBy(inquiry: OfCommand, earlier: ReadonlySet<string>): End[] {
+    const engine = this.engineOf(inquiry);
     if (engine === undefined) return [];
-    return [...engine.execs.values()].flatMap(({ id, container }) => {
-      const row = engine.containers.get(container);
-      return row ? [[id, row] as const] : [];
-    });
+    const node = this.fold().lab.nodes.findIndex(({ name }) => name === inquiry.host);
+    const created = this.ends
+      .containersOn(node)
+      .filter(({ id, spec }) => !earlier.has(id) && !(SWARM_SERVICE in spec.labels));
+    const executing = [...engine.execs.values()].flatMap(
+      ({ id, container }) => (!earlier.has(id) && engine.containers.get(container)) || [],
+    );
+    return [...new Set([...executing, ...created].flatMap((row) => this.ends.withContainer(row) ?? []))];
+  }
+
+  private engineOf(inquiry: Inquiry): HostTables['engine'] | undefined {
+    return inquiry.kind === 'command' ? this.fold().host(inquiry.host ?? '')?.engine : undefined;
   }
 }
 

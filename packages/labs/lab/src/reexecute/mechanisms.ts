@@ -25,6 +25,9 @@ export interface FailedRun {
   readonly isHarmless?: ((rule: string) => boolean) | undefined;
 }
 
+/** Each follows the packets around its failure by itself. */
+const INQUIRIES_MAX = 16;
+
 /** One for each check, in their order; undefined where nothing is known. `repeat` is called at most once. */
 export function findMechanisms(
   checks: readonly ExaminedCheck[],
@@ -32,7 +35,7 @@ export function findMechanisms(
   repeat: () => Repetition,
 ): (Mechanism | undefined)[] {
   const inquiries = checks.map((check) => inquiryOf(check, scenario, results));
-  const asked = inquiries.filter((each) => each !== undefined);
+  const asked = inquiries.filter((each) => each !== undefined).slice(0, INQUIRIES_MAX);
   if (asked.length === 0) return checks.map(() => undefined);
   const lab = repeat();
   const { maker, world } = lab;
@@ -44,9 +47,9 @@ export function findMechanisms(
     maker,
     world,
     {
-      frame: (...seen) => watch.watchers.forEach((each) => each.frame(...seen)),
-      lost: (...seen) => watch.watchers.forEach((each) => each.lost(...seen)),
-      faulted: (...seen) => watch.watchers.forEach((each) => each.faulted(...seen)),
+      frame: (...seen) => watch.followed.forEach(({ watcher }) => watcher.frame(...seen)),
+      lost: (...seen) => watch.followed.forEach(({ watcher }) => watcher.lost(...seen)),
+      faulted: (...seen) => watch.followed.forEach(({ watcher }) => watcher.faulted(...seen)),
       switchedOn: (node) => {
         fold = undefined;
         watch.switchedOn(node, world.machines[node]!.now());
