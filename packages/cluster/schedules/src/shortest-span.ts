@@ -22,7 +22,9 @@ export function* shortestSpan<Candidate>(
     for (const cut of cuts) {
       // Cuts of falling powers of two are a bisection, which also passes over a length that happens not to fail.
       const grains = (): number => (best.untilNs - best.fromNs) / grainNs;
-      for (let size = 2 ** Math.floor(Math.log2(grains())); size >= 1; size /= 2) {
+      let size = 1;
+      while (2 * size <= grains()) size *= 2;
+      for (; size >= 1; size /= 2) {
         const shorter = cut(best, size * grainNs);
         if (size < grains() && (yield [having(shorter)]) === 0) best = shorter;
       }

@@ -52,7 +52,7 @@ export class LabProcess<T extends Methods<T>> {
       .on('close', () => this.awaited.splice(0).forEach((resolve) => resolve(undefined)));
   }
 
-  /** A new process, which serves the kind of lab that `search-process.ts` has for this purpose. It ends with this one. */
+  /** A new process, which serves the lab that `search-process.ts` has for this purpose. It ends with this one. */
   static spawn<T extends Methods<T>>(purpose: 'trials' | 'runs' | 'causes'): LabProcess<T> {
     const child = spawn(process.execPath, [...NODE_FLAGS, join(__dirname, 'search-process.js'), purpose], {
       stdio: ['ignore', 'inherit', 'inherit', 'pipe'],

@@ -162,15 +162,7 @@ function addStories(program: Command, context: CommandContext): void {
     .addOption(redis())
     .action(async (run: string, options) =>
       (await import('../command/replay/replay.js')).tailCommand(context, run, options));
-  addCommand(program, 'why', 'replay', { inDocker: true, secrets: 'on-request' })
-    .argument('<run>').argument('[event]', 'node and sequence number, such as host1/123')
-    .description("prove what a run's failed checks need, or show the chain of causes of a record")
-    .addOption(redis())
-    .option('--json', 'print JSON')
-    .addOption(trust())
-    .action(askingForTrust(async (run: string, event: string | undefined, options: WhyOptions) => (event === undefined
-      ? (await import('../command/replay/why-failed.js')).whyFailedCommand(context, run, options)
-      : (await import('../command/replay/why.js')).whyCommand(context, run, event, options))));
+  addWhy(program, context);
   addCommand(program, 'why-lost', 'diagnose', { inDocker: true, secrets: 'on-request' })
     .argument('<run>').argument('[packet...]', 'a filter, such as icmp and host 10.0.1.2')
     .description('explain lost packets and failed name lookups, flow by flow')
@@ -214,4 +206,16 @@ function addStories(program: Command, context: CommandContext): void {
     .addOption(redis())
     .action(async (first: string, second: string, options) =>
       (await import('../command/replay/diff.js')).diffCommand(context, first, second, options));
+}
+
+function addWhy(program: Command, context: CommandContext): void {
+  addCommand(program, 'why', 'replay', { inDocker: true, secrets: 'on-request' })
+    .argument('<run>').argument('[event]', 'node and sequence number, such as host1/123')
+    .description("prove what a run's failed checks need, or show the chain of causes of a record")
+    .addOption(redis())
+    .option('--json', 'print JSON')
+    .addOption(trust())
+    .action(askingForTrust(async (run: string, event: string | undefined, options: WhyOptions) => (event === undefined
+      ? (await import('../command/replay/why-failed.js')).whyFailedCommand(context, run, options)
+      : (await import('../command/replay/why.js')).whyCommand(context, run, event, options))));
 }
