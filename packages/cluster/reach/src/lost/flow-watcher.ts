@@ -198,6 +198,7 @@ export class FlowWatcher {
       at,
       trace,
       connection,
+      isOfAnswer: isReply && packet.hasData === true,
       target: isReply ? packet.source : packet.target,
       isNoticed: isHarmless || control !== undefined || isReset ? () => isReset : noteLoss(direction),
     });

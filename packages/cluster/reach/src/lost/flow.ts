@@ -31,6 +31,8 @@ export interface LostPacket {
   readonly connection?: Connection;
   /** Where it was going by then, after any NAT; absent for a lookup. */
   readonly target?: Address;
+  /** It was a server's, and had a payload. */
+  readonly isOfAnswer?: boolean;
   /** Whether a program got an error or waited in vain. The answer holds once watching has ended. */
   readonly isNoticed: () => boolean;
 }

@@ -34,6 +34,8 @@ export interface Call {
   repliedAt?: SimTime;
   /** When the client got data, or either end closed the connection. */
   endedAt?: SimTime;
+  /** When the client last got data. */
+  heardAt?: SimTime;
   ending?: 'answered' | 'given-up' | 'closed';
 }
 
@@ -57,6 +59,10 @@ export class Calls {
   /** The client's own connection. */
   originOf(connection: Connection): Connection {
     return this.origins.get(connection) ?? connection;
+  }
+
+  isLatest(call: Call): boolean {
+    return this.latest.get(call.connection) === call;
   }
 
   see(sighting: Sighting): void {
@@ -140,6 +146,7 @@ function seeReply(call: Call, { isFirst, packet, place, link, at }: Sighting, ha
   if (isFirst && isAnswer) call.repliedAt ??= at;
   if (!isSamePlace(place, call.client.place!) || link === undefined) return;
   if (call.isOpening && !isAnswer) call.connectedAt ??= at;
+  if (hasData) call.heardAt = at;
   // A client that has only closed its own half still gets its answer.
   if (hasData && call.ending !== 'answered') end(call, 'answered', at);
   else if (isAnswer && call.ending === undefined) end(call, 'closed', at);

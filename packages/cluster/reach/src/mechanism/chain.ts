@@ -30,6 +30,8 @@ export interface Seen {
   readonly held: HeldConnections;
   /** By the id of the container: the last one. */
   readonly refusals: ReadonlyMap<string, Refusal>;
+  /** Why a new connection like the call's fails in a copy of the lab, if it does. */
+  trace(call: Call): Explanation | undefined;
 }
 
 /** A call, or a lookup that has failed. */
@@ -100,17 +102,21 @@ export class Chain {
     const { flows, ends, calls } = this.seen;
     const { connection, beganAt, endedAt = NEVER, ending } = call;
     const { protocol, target } = connection.asked;
-    // TCP has made up for the losses of a call that was answered.
-    if (ending === 'answered' && protocol === 'tcp') return undefined;
+    const isAnswered = ending === 'answered' && protocol === 'tcp';
+    if (isAnswered && !calls.isLatest(call)) return undefined;
     const isUnanswered = call.arrivedAt === undefined && call.connectedAt === undefined && ending !== 'answered';
-    const isOwn = ({ connection: other, isNoticed, at }: LostPacket): boolean => {
-      if (other === undefined || at < beganAt || at > endedAt) return false;
+    const isOwn = ({ connection: other, isNoticed, isOfAnswer, at }: LostPacket): boolean => {
+      // TCP has made up for all losses before the last data that has come.
+      const isInTime = isAnswered ? isOfAnswer === true && at > call.heardAt! : beganAt <= at && at <= endedAt;
+      if (other === undefined || !isInTime) return false;
       if (other.asked.protocol === 'neighbour') return isUnanswered && other.asked.target === target;
       return calls.originOf(other) === connection && isNoticed();
     };
     const flow = flows.find(({ packets, isHarmless }) => !isHarmless && packets.some(isOwn));
     const vacancy = isUnanswered && flow?.cause.fault === undefined ? vacancyOf(call, ends) : undefined;
-    const cause = vacancy ?? flow?.cause;
+    // A packet for the wrong host ends in a flood, which is no loss.
+    const isSilent = isUnanswered && ending === undefined && !isArp(call) && this.seen.until - beganAt >= WAIT_MIN_NS;
+    const cause = vacancy ?? flow?.cause ?? (isSilent ? this.seen.trace(call) : undefined);
     if (cause === undefined) return undefined;
     const lost = call.server.place ? undefined : flow?.packets.find(isOwn);
     const chosen = lost && ends.behind(call.client.place!.node, lost.target!, 0);

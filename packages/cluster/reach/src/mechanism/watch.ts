@@ -4,7 +4,11 @@ import type { ContainerRow } from '@netreel/engine';
 import type { Activity, HostTables } from '@netreel/host';
 import { MILLISECOND, SECOND, type SimTime, Underlay } from '@netreel/sim';
 import type { LabFold, Mechanism } from '@netreel/views';
+import { formatAddress } from '@netreel/wire';
+import type { Explanation } from '../explain/cause.js';
 import { SWARM_SERVICE } from '../parties.js';
+import { traceState } from '../trace/trace.js';
+import type { Call } from './calls.js';
 import { ofCommand, ofLostWrites, ofRequest } from './conclude.js';
 import { type End, Ends, serviceNameOf } from './ends.js';
 import type { Finding, Refusal } from './findings.js';
@@ -16,6 +20,8 @@ import { Packets } from './packets.js';
 const LEAD_NS = 5 * SECOND;
 const LOOK_NS = 250 * MILLISECOND;
 const LOOKS_MAX = 2000;
+/** Of one inquiry. Each copies the lab. */
+const TRACES_MAX = 3;
 
 interface Watched {
   readonly inquiry: Inquiry;
@@ -41,6 +47,7 @@ export class MechanismWatch {
   /** A mechanism that blames one of the `harmless` rules of faults is left out. */
   constructor(
     private readonly fold: () => LabFold,
+    private readonly copyTables: () => LabFold,
     inquiries: readonly Inquiry[],
     private readonly harmless: (rule: string) => boolean = () => false,
   ) {
@@ -116,10 +123,20 @@ export class MechanismWatch {
   private conclude({ inquiry, packets: { from, watcher, calls }, writes, earlier }: Watched): Finding | undefined {
     const { ends, held, refusals } = this;
     const { until } = inquiry;
-    const seen = { from, until, ends, held, refusals, calls, flows: watcher.finish(until) };
+    let traces = 0;
+    const trace = (call: Call) => (++traces > TRACES_MAX ? undefined : this.trace(call, until));
+    const seen = { from, until, ends, held, refusals, calls, trace, flows: watcher.finish(until) };
     if (inquiry.kind === 'command') return ofCommand(inquiry, this.enteredBy(inquiry, earlier!), seen);
     if (from > inquiry.from) return undefined;
     return inquiry.kind === 'request' ? ofRequest(inquiry, seen) : ofLostWrites(inquiry, writes, this.boots, seen);
+  }
+
+  /** A fault that the call has not met is no cause. */
+  private trace({ client, connection: { asked } }: Call, at: SimTime): Explanation | undefined {
+    const { protocol, target, targetPort: port } = asked;
+    if (protocol !== 'tcp' && protocol !== 'ping') return undefined;
+    const found = traceState(this.copyTables(), at, client.name, { protocol, host: formatAddress(target), port });
+    return found?.state === 'closed' && found.cause!.id !== 'fault' ? found.cause : undefined;
   }
 
   /** The containers on a command's host that are new, or have a new exec. A swarm starts its tasks by itself. */

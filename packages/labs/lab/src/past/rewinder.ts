@@ -71,6 +71,11 @@ export function copierOf({ lab, nodes }: LabFold): () => LabFold {
     tables.engine.notices.length = 0;
     for (const row of [...tables.engine.containers.values(), ...tables.engine.execs.values()]) row.output = [];
   }
+  return wholeCopierOf({ lab, nodes });
+}
+
+/** The same for tables that must stay as they are. */
+export function wholeCopierOf({ lab, nodes }: Pick<LabFold, 'lab' | 'nodes'>): () => LabFold {
   const bytes = serialize(nodes);
   // The typed arrays of a result are views of the buffer that it was read from.
   return () => new LabFold(lab, (deserialize(Buffer.from(bytes)) as NodeTables[]).map(revivedTables));

@@ -7,6 +7,7 @@ import type { SimTime } from '@netreel/sim';
 import { type LabFold, type Mechanism, liveLab } from '@netreel/views';
 import type { Scenario, StepResult, World } from '@netreel/world';
 import { type ExaminedCheck, inquiryOf } from '../evaluate/inquiries.js';
+import { wholeCopierOf } from '../past/rewinder.js';
 import type { ReplayPlan } from './recorded-inputs.js';
 import { Reexecution } from './reexecution.js';
 import { watchPackets } from './watch-packets.js';
@@ -40,7 +41,8 @@ export function findMechanisms(
   const lab = repeat();
   const { maker, world } = lab;
   let fold: LabFold | undefined;
-  const watch = new MechanismWatch(() => (fold ??= liveLab(world.lab, maker.nodes)), asked, isHarmless);
+  const tables = (): LabFold => (fold ??= liveLab(world.lab, maker.nodes));
+  const watch = new MechanismWatch(tables, () => wholeCopierOf(tables())(), asked, isHarmless);
   maker.onRefusedWrite = (container, at, isFull) => watch.refused(container, at, isFull);
   if (asked.some(({ kind }) => kind === 'lost-writes')) maker.onActivity = (activity) => watch.activity(activity);
   watchPackets(

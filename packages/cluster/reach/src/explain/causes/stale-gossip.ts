@@ -56,9 +56,9 @@ function staleRow(
   network: NetworkRow,
   known: Address | undefined,
 ): Explanation {
-  const bug =
-    knownBug(scene, node, 'learned-rows-refuse-static')
-    || (known === undefined ? '' : knownBug(scene, node, 'reused-addresses-stay-behind'));
+  // Either bug leaves a row that leads to the former host.
+  const others = known === undefined ? [] : (['reused-addresses-stay-behind'] as const);
+  const bug = knownBug(scene, node, 'learned-rows-refuse-static', ...others);
   const server = scene.containerAt(holder);
   const row = known === undefined ? 'has no forwarding entry for it' : `still sends to ${hostAt(scene, known)}`;
   const place = `${scene.nameOf(holder)} is on ${scene.nodeName(holder.node)}`;
