@@ -135,6 +135,13 @@ steps:
     /could not connect to web: web listens on 80, and not on port 81/,
   ],
   [
+    'a refusal after a lost SYN',
+    web('\n  - router: ping -c 1 host1\n  - fault: { loss: 100%, for: 500ms }\n  - router: curl -fsS host1:81'),
+    'no-listener',
+    ['router', 'host1'],
+    /nothing in host1 listens on port 81/,
+  ],
+  [
     'a task on a host that is cut off',
     swarm(`${USERS}\n  - fault: { partition: [[host1], [host2]], for: 3s }${ALL_ANSWERED}`),
     'unreachable',

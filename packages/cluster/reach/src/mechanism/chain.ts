@@ -112,15 +112,18 @@ export class Chain {
       if (other.asked.protocol === 'neighbour') return isUnanswered && other.asked.target === target;
       return calls.originOf(other) === connection && isNoticed();
     };
-    const flow = flows.find(({ packets, isHarmless }) => !isHarmless && packets.some(isOwn));
+    // The last loss decides, as when a SYN that is sent again is refused.
+    const [{ flow, lost } = {}] = flows
+      .flatMap((each) => (each.isHarmless ? [] : { flow: each, lost: each.packets.findLast(isOwn) }))
+      .filter((each) => each.lost !== undefined)
+      .sort((a, b) => b.lost!.at - a.lost!.at);
     const vacancy = isUnanswered && flow?.cause.fault === undefined ? vacancyOf(call, ends) : undefined;
     // A packet for the wrong host ends in a flood, which is no loss.
     const isSilent = isUnanswered && ending === undefined && !isArp(call) && this.seen.until - beganAt >= WAIT_MIN_NS;
     const cause = vacancy ?? flow?.cause ?? (isSilent ? this.seen.trace(call) : undefined);
     if (cause === undefined) return undefined;
-    const lost = call.server.place ? undefined : flow?.packets.find(isOwn);
-    const chosen = lost && ends.behind(call.client.place!.node, lost.target!, 0);
-    return lostPackets(call, cause, chosen?.container ? chosen : call.server, ends);
+    const chosen = lost && !call.server.place && ends.behind(call.client.place!.node, lost.target!, 0);
+    return lostPackets(call, cause, chosen && chosen.container ? chosen : call.server, ends);
   }
 
   /** What has happened to the server while it had the request. */
