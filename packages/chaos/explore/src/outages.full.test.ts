@@ -60,7 +60,8 @@ describe('a subscriber', () => {
         const socket = net.connect({ host: 'db', port: 6379, keepAlive: ${keepAlive}, keepAliveInitialDelay: 1000 });
         socket.on('connect', () => ((lostAt = undefined), socket.write('SUBSCRIBE news\\r\\n')));
         socket.on('data', (data) => (last = data)).on('error', () => {});
-        socket.on('close', () => Date.now() - (lostAt ??= Date.now()) < ${givesUpAfterMs} && setTimeout(subscribe, 500));
+        const isPatient = () => Date.now() - (lostAt ??= Date.now()) < ${givesUpAfterMs};
+        socket.on('close', () => isPatient() && setTimeout(subscribe, 500));
       })();
       http.createServer((_, response) => response.end(last)).listen(80);`;
     const { search, budget } = await prepared({

@@ -30,7 +30,8 @@ const ENDS_MAX = 20_000;
 
 export const isConnecting = (event: AnyRecord): event is AnyRecord & Socket =>
   (event.type === 'TcpStateChanged' || event.type === 'Tcp6StateChanged')
-  && (event as AnyRecord & Socket).state === 'ESTABLISHED';
+  && 'state' in event
+  && event.state === 'ESTABLISHED';
 
 export class ServerUses {
   private readonly opened: End[] = [];

@@ -1,4 +1,4 @@
-// The check `no-reconnect-storms`. The hosts count failed connections and lookups, and record the storm that it describes.
+// The check `no-reconnect-storms`. The hosts count failed connections and lookups, and record a storm.
 
 import type { HostEvent } from '@netreel/host';
 import { MILLISECOND, writeDuration } from '@netreel/sim';
@@ -30,7 +30,8 @@ function describeStorm(storm: Storm, fold: LabFold): Complaint {
     `it opened ${connections} connections that were refused or reset, `
     + `${toServer === connections ? 'all' : toServer} of them to port ${port} of ${ownerOf(address, fold)}`;
   const failures = [connections > 0 ? opened : [], lookups > 0 ? `${lookups} of its lookups of ${name} failed` : []];
-  const detail = `reconnect storm of ${container}: in ${span} ${failures.flat().join(', and ')}, under the fault ${faults}`;
+  const what = failures.flat().join(', and ');
+  const detail = `reconnect storm of ${container}: in ${span} ${what}, under the fault ${faults}`;
   return { cause: { id: 'storm', signature: withoutNumbers(`reconnect storm of ${container}`) }, detail };
 }
 
