@@ -23,8 +23,8 @@ steps:
 const TWO_FAULTS = `hosts: 2
 steps:
   - fault: { id: lag, delay: 1ms, from: host2 }
-  - fault: { id: loss, loss: 100%, from: host2, for: 2s }
-  - { host2: ping -c 4 host1, expect: { stdout: 4 packets received } }
+  - fault: { id: loss, loss: 100%, from: host2, protocol: icmp, for: 2s }
+  - { host2: ping -c 4 192.168.65.11, expect: { stdout: 4 packets received } }
 `;
 const SHORT = `hosts: 2
 steps:
