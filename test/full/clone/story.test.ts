@@ -113,6 +113,7 @@ const TOLD = [
 
 it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, cause) => {
   const atMs = BEGAN_MS + 1000 * second;
+  const isGap = kind === 'unknown' && connection !== undefined;
   expect(report.story!.entries.find((entry) => entry.atMs === atMs)).toMatchObject({
     change: expect.stringMatching(change),
     effects: expect.arrayContaining([
@@ -120,7 +121,8 @@ it.each(TOLD)('tells at %d s: %s', (second, change, kind, connection, seconds, c
         kind,
         connections: connection ? expect.arrayContaining([connection]) : [],
         untilMs: seconds && atMs + 1000 * seconds,
-        cause: expect.stringMatching(cause),
+        cause: isGap ? 'nothing shows whether it works' : expect.stringMatching(cause),
+        ...(isGap && { gap: expect.stringMatching(cause) }),
       }),
     ]),
   });

@@ -1,7 +1,7 @@
 // A swarm at one moment, as its best informed manager knows it.
 
 import { STACK_SERVICE_LABEL } from '@netreel/host';
-import { leaderOf, managersOf } from '@netreel/reach';
+import { leaderOf, raftMembersOf } from '@netreel/reach';
 import {
   type Placement,
   type RestartRule,
@@ -52,7 +52,7 @@ export interface SwarmService {
 }
 
 function storeOf(fold: LabFold): StoreTables | undefined {
-  return managersOf(fold)
+  return raftMembersOf(fold)
     .map(({ tables }) => tables.swarm.store)
     .sort((a, b) => b.version - a.version)[0];
 }

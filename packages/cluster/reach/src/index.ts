@@ -7,7 +7,7 @@ export { FlowWatcher } from './lost/flow-watcher.js';
 export { type CountedFlow, LossTally } from './lost/loss-tally.js';
 export type { Client, Inquiry } from './mechanism/inquiry.js';
 export { MechanismWatch } from './mechanism/watch.js';
-export { hasPower, leaderOf, managersOf } from './explain/leader.js';
+export { hasPower, leaderOf, raftMembersOf } from './explain/leader.js';
 export { surveyReach } from './survey.js';
 export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js';
 export { explainLookup, explainLoss } from './explain/explain.js';

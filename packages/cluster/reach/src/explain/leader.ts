@@ -10,12 +10,12 @@ type FoldedHost = ReturnType<LabFold['hosts']>[number];
 export const hasPower = ({ name, tables }: FoldedHost): boolean =>
   ![...tables.faults.values()].some((rule) => rule.effect.kind === 'power-loss' && isFrom(rule, name));
 
-export const managersOf = (fold: LabFold): FoldedHost[] =>
+export const raftMembersOf = (fold: LabFold): FoldedHost[] =>
   fold.hosts().filter(({ tables }) => tables.swarm.member.role === 'manager');
 
 /** The manager that more than half of its swarm's managers follow. */
 export function leaderOf(fold: LabFold): FoldedHost | undefined {
-  const managers = managersOf(fold);
+  const managers = raftMembersOf(fold);
   return managers.find((each) => {
     const peers = managers.filter(({ tables }) => tables.swarm.raft.cluster === each.tables.swarm.raft.cluster);
     const followers = peers.filter((peer) => hasPower(peer) && peer.tables.swarm.raft.leader === each.node);
@@ -25,7 +25,7 @@ export function leaderOf(fold: LabFold): FoldedHost | undefined {
 
 /** Undefined if there is no swarm, or it has a leader. */
 export function withoutLeader({ fold }: Scene): string | undefined {
-  const managers = managersOf(fold);
+  const managers = raftMembersOf(fold);
   if (managers.length === 0 || leaderOf(fold) !== undefined) return undefined;
   const off = managers.filter((each) => !hasPower(each)).map(({ name }) => name);
   const need = `it needs ${Math.floor(managers.length / 2) + 1} of its ${managers.length} managers`;
