@@ -36,6 +36,6 @@ export const HISTORY_CHECKS: Readonly<Record<string, () => LabCheck>> = {
   'stable-membership': stableMembership,
   /** No program ends by an uncaught exception or a fatal signal, stays dead or keeps failing. Only under `always`. */
   'no-crashes': () => new CrashCheck(),
-  /** In a fault, no container has 1,000 failing connections or lookups in 2 s, which ends the run. Only under `always`. */
+  /** In a fault, no container has 1,000 connections or lookups fail in 2 s, which ends the run. Only under `always`. */
   'no-reconnect-storms': noReconnectStorms,
 };
