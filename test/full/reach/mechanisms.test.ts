@@ -135,6 +135,13 @@ steps:
     /could not connect to web: web listens on 80, and not on port 81/,
   ],
   [
+    'a name in its own spelling, by which a secret is masked',
+    web('\n  - host1: docker network create net\n  - host1: docker run --rm --network net busybox wget http://Tulip42'),
+    'lost-name',
+    [expect.any(String), 'Tulip42'],
+    /for Tulip42: no container, service or alias is named Tulip42$/,
+  ],
+  [
     'a refusal after a lost SYN',
     web('\n  - router: ping -c 1 host1\n  - fault: { loss: 100%, for: 500ms }\n  - router: curl -fsS host1:81'),
     'no-listener',

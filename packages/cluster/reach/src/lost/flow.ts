@@ -14,8 +14,8 @@ export interface LostFlow {
   /** As `netreel trace` takes them; absent unless a container is the client. */
   readonly ends?: { readonly from: string; readonly target: string } | undefined;
   readonly kind: 'packets' | 'messages' | 'lookups';
-  /** Of failed lookups. */
-  readonly lookup?: Pick<FailedLookup, 'client' | 'name'>;
+  /** Of failed lookups. `name` is in lower case, and `spelling` as it was asked for. */
+  readonly lookup?: Pick<FailedLookup, 'client' | 'name'> & { readonly spelling: string };
   /** By the tables at the moment of the first loss. */
   readonly cause: Explanation;
   /** The losses are normal in a network that works. */

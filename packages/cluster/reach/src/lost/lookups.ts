@@ -16,6 +16,7 @@ interface Lookup {
   readonly trace: Trace;
   /** The shortest that was asked for. */
   name: string;
+  spelling: string;
   lastAt: SimTime;
   hasAddress: boolean;
   isWaiting: boolean;
@@ -43,7 +44,8 @@ export class Lookups {
   sent(trace: Trace, packet: Header, place: Place, at: SimTime): void {
     const message = messageIn({ buffer: trace.bytes, start: 0, end: trace.bytes.length }, packet);
     if (message === undefined || message.response) return;
-    const name = message.questions[0]!.name.toLowerCase();
+    const spelling = message.questions[0]!.name;
+    const name = spelling.toLowerCase();
     const key = `${place.node} ${place.netns} ${name.split('.')[0]!}`;
     // Docker's server passes a question on, which is no lookup of its own.
     const relayed = this.byId.get(idOf(message));
@@ -51,11 +53,11 @@ export class Lookups {
       return;
     let lookup = this.latest.get(key);
     if (lookup === undefined || at - lookup.lastAt > (lookup.isWaiting ? RETRY_NS : NEXT_QUESTION_NS)) {
-      lookup = { client: place, trace, name, lastAt: at, hasAddress: false, isWaiting: true };
+      lookup = { client: place, trace, name, spelling, lastAt: at, hasAddress: false, isWaiting: true };
       this.latest.set(key, lookup);
       this.all.push(lookup);
     }
-    if (name.length < lookup.name.length) lookup.name = name;
+    if (name.length < lookup.name.length) [lookup.name, lookup.spelling] = [name, spelling];
     lookup.lastAt = at;
     lookup.isWaiting = true;
     this.byId.set(idOf(message), lookup);
@@ -125,7 +127,7 @@ export class Lookups {
         sender: scene.nameOf(client),
         ends: scene.containerAt(client) && { from: scene.nameOf(client), target: name },
         kind: 'lookups',
-        lookup: { client, name },
+        lookup: { client, name, spelling: lookup.spelling },
         cause,
         isHarmless: false,
         packets: [],

@@ -33,8 +33,11 @@ function explained(cause: Explanation, usual: MechanismKind, ends: readonly Pick
 }
 
 export function failedLookup(client: End, { cause, lookup }: LostFlow): Finding | undefined {
-  const { name } = lookup!;
-  const found = explained(cause, 'lost-name', [client, { service: name }], `${client.name} got no address for ${name}`);
+  // A secret that a program has taken for a name is masked only in its own spelling.
+  const { name, spelling } = lookup!;
+  const spelt = { ...cause, text: cause.text.replaceAll(name, () => spelling) };
+  const lead = `${client.name} got no address for ${spelling}`;
+  const found = explained(spelt, 'lost-name', [client, { service: spelling }], lead);
   // A container that has ended loses its name too, and its clients see only that.
   return found?.kind === 'no-listener' ? { ...found, kind: 'lost-name' } : found;
 }
