@@ -67,6 +67,8 @@ export class Calls {
 
   see(sighting: Sighting): void {
     const { isReply, isFirst, packet, place, link, at } = sighting;
+    // A container that only looks up a name may be gone when its failure is explained.
+    if (isFirst && packet.protocol === 'udp') this.ends.at(place);
     if (!isOfProgram(sighting)) return;
     if (isFirst && !isReply && this.passing !== undefined && isPassedOn(this.passing, sighting))
       this.origins.set(sighting.connection, this.originOf(this.passing.connection));
