@@ -119,14 +119,17 @@ function keep({ name, kept, scripts }) {
   renameSync(part, `${folder}/${name}`);
 }
 
-// Once a command has run, the functions that it needs are among what is kept.
-process.on('exit', () => {
+function keepAll() {
   try {
-    for (const each of groups) if (!each.isComplete) keep(each);
+    for (const each of groups.splice(0)) if (!each.isComplete) keep(each);
   } catch {
     // A disk that is full or read-only: the next start compiles again.
   }
-});
+}
+
+// Once a command has run, the functions that it needs are among what is kept.
+process.on('exit', keepAll);
+process.on('netreel:save-code-cache', keepAll);
 
 // Runs before any listener, so that each sees the sources' files and lines.
 process.on('uncaughtExceptionMonitor', (error) => {

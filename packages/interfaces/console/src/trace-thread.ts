@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
-import { UserError } from '@netreel/errors';
+import { UserError, saveCodeCache } from '@netreel/errors';
 import { openRun, traceAt, withRun } from '@netreel/lab';
 import type { RunPlace } from './packet-thread.js';
 import type { TraceQuestion, TraceReply } from './tracer.js';
@@ -21,6 +21,7 @@ void withRun(
     for (;;) {
       const [{ at, from, target }] = (await once(port, 'message')) as [TraceQuestion];
       port.postMessage(await traceAt(seeker, at, from, target).then((trace) => ({ trace }), refusalOf));
+      saveCodeCache();
     }
   },
 );

@@ -1,3 +1,4 @@
+export { saveCodeCache } from './code-cache.js';
 export { findProgram } from './find-program.js';
 export { type FileLock, isLocked, tryLock } from './file-lock.js';
 export { GeneratedFiles } from './generated-files.js';

@@ -1,7 +1,7 @@
 // The entry point of a job process: executes its parent's requests, one at a time.
 
 import { sourceTrace } from '@netreel/runtime';
-import { EXIT, UserError, isDiskFull, pathError } from '@netreel/errors';
+import { EXIT, UserError, isDiskFull, pathError, saveCodeCache } from '@netreel/errors';
 import { execute } from './execute.js';
 import type { ProcessMessage, ProcessRequest } from './request.js';
 
@@ -32,7 +32,10 @@ for (const stream of [process.stdout, process.stderr]) {
 process.on('message', (request: ProcessRequest) => {
   writes = 0;
   void execute(request, send).then(
-    (value) => send({ type: 'done', value }),
+    (value) => {
+      saveCodeCache();
+      send({ type: 'done', value });
+    },
     (error: Error) => {
       if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
       // Outside a worker, no other machine could take the job.

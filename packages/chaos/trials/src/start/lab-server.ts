@@ -3,6 +3,7 @@
 import { closeSync } from 'node:fs';
 import { debuglog } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
+import { saveCodeCache } from '@netreel/errors';
 import { canFork, prepareFork } from '@netreel/guests';
 import { setBusyProgramListener } from '@netreel/lab';
 import { forkCalls, forkProcess } from '@netreel/native';
@@ -78,7 +79,11 @@ function serveRequest<T extends Methods<T>>(methods: T): boolean {
 }
 
 function answerTo<T extends Methods<T>>(request: Request, methods: T): unknown {
-  if ('method' in request) return methods[request.method as keyof T](...request.values);
+  if ('method' in request) {
+    const answer = methods[request.method as keyof T](...request.values);
+    saveCodeCache();
+    return answer;
+  }
   if ('files' in request) return takeFiles(request.files);
   if ('reap' in request) return forkCalls.require().waitFor(request.reap);
   return forkServer(request.forkTo, methods, request.options);

@@ -1,6 +1,7 @@
 // The thread that writes a long run down: links commits, brings them to the store, and waits for it.
 
 import { parentPort, workerData } from 'node:worker_threads';
+import { saveCodeCache } from '@netreel/errors';
 import { JournalFault, type NodeWriter } from '../journal.js';
 import { journalAt } from '../place.js';
 import type { Call, Calls, Failure, Reply, ThreadStart } from './calls.js';
@@ -26,7 +27,7 @@ const works: { readonly [K in keyof Calls]: (what: Calls[K][0]) => Promise<Calls
   },
   finish: async ({ run, summary }) => { await journal.finish(run, summary); return undefined; },
   remove: async ({ run }) => { await journal.remove(run); return undefined; },
-  close: async () => { await journal.close(); return undefined; },
+  close: async () => { await journal.close(); saveCodeCache(); return undefined; },
 };
 
 function failureOf(error: unknown): Failure {

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
+import { saveCodeCache } from '@netreel/errors';
 import { fileJournal } from '@netreel/runtime';
 import { openRun } from '../open.js';
 import { KEPT_FROM_RECORDS, recordsWithSecrets } from '../run-secrets.js';
@@ -32,6 +33,7 @@ async function follow({ paths, run }: IndexOrder): Promise<void> {
       searchedRecords = index.state.records;
       await recordsWithSecrets(paths, journal, manifest);
     }
+    saveCodeCache();
     await sleep(POLL_MS);
   }
   if (hasRoom()) await index.finish();
