@@ -780,6 +780,9 @@ importers:
       '@netreel/networkdb':
         specifier: workspace:*
         version: link:../../docker/networkdb
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../../base/patterns
       '@netreel/process':
         specifier: workspace:*
         version: link:../../linux/process

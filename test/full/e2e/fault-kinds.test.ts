@@ -38,6 +38,7 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   reset: '{ reset: web, every: 100ms, for: 2s }',
   cut: '{ cut: 100, container: web, for: 2s }',
   slice: '{ slice: 7, container: web, for: 2s }',
+  http: '{ http: 503, share: 50%, container: web, for: 2s }',
   join: '{ join: 50ms, container: web, for: 2s }',
   slow: '{ slow: web, for: 2s }',
   stall: '{ stall: web, for: 2s }',

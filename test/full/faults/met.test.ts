@@ -157,6 +157,9 @@ const ROWS: Readonly<Record<EffectName, Row>> = {
   'slice': all(during('slice: 9, container: web', FETCH), {
     idles: [[LAN, tried('slice: 999, container: web'), FETCH]],
   }),
+  'http': all(during('http: slow, by: 1ms, container: web', FETCH), {
+    idles: [[LAN, tried('http: 503, request: POST, container: web'), FETCH]],
+  }),
   'join': during('join: 10ms, container: web', FETCH, CONNECT),
   'slow': during('slow: web', FETCH),
   'stall': { meets: [], idles: [[LAN, tried('stall: web'), FETCH]] },

@@ -353,9 +353,7 @@ export class HostNode implements Behaviour {
 
   private swarmSide(life: MachinePart): SwarmSide {
     return new SwarmSide(life, this.network, this.tables.swarm, this.calm, {
-      consultedStore: () => {
-        if (this.faults.hasBegun) life.emit({ type: 'StoreConsulted' });
-      },
+      consultedStore: () => this.faults.noteStoreConsulted(),
       engine: () => {
         const { release } = this.profile();
         return release === OLDEST_ENGINE ? '' : release;

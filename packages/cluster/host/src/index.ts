@@ -86,3 +86,7 @@ export { mergedSpans, oneWayOf, outagesOf, stepsOf } from './history/history.js'
 export { type PackedSeries, packSeries, unpackSeries } from './history/packed.js';
 export { historyTable } from './history/table.js';
 export type { SideEffectKind } from './side-effects/kinds.js';
+export { type Call, type CallProtocol, NO_ANSWER, type Party, isParty, isTurn } from './calls/call.js';
+export { requestMatcher, routeOf } from './calls/route.js';
+export type { PartKind, Timeline, TimelineCall, TimelinePart } from './calls/timeline.js';
+export { type CallSink, CallWatch, type EndedRequest } from './calls/watch.js';

@@ -12,6 +12,8 @@ export interface Target {
   readonly mustRun?: true;
   /** Without faults, a program of another service connects to it. */
   readonly isServer?: true;
+  /** The requests of HTTP that such programs send it, such as `POST /payments`. */
+  readonly routes?: readonly string[];
 }
 
 /** The group of a workload, all of whose members are targets. */

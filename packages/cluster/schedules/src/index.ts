@@ -37,3 +37,4 @@ export { timeText, writtenSchedule, writtenStep } from './written.js';
 export { drawShape } from './shape.js';
 export { laterBudget, overAtOf } from './times.js';
 export { shortestSpan } from './shortest-span.js';
+export type { ProgramChoices } from './patterns.js';

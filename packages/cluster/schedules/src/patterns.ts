@@ -80,6 +80,8 @@ export interface ProgramPattern extends PatternTraits {
   readonly isOptional?: true;
   /** Its target is an outside service. */
   readonly hitsOutside?: true;
+  /** Its target is one with `routes`. */
+  readonly hitsRoute?: true;
   /** What the application must have for it, as words for the user and as a test. */
   readonly needs?: readonly [words: string, has: (application: Application) => boolean];
   drawFor(choices: ProgramChoices): WrittenFault;
@@ -98,7 +100,8 @@ export function newsKinds(stream: RandomStream): string[] {
   return NEWS.filter((_, place) => (wanted & (1 << place)) !== 0).flat();
 }
 
-export const mayHit = ({ stopsTarget }: Pattern, { mustRun }: Target): boolean => !(stopsTarget && mustRun);
+export const mayHit = (pattern: Pattern, { mustRun, routes }: Target): boolean =>
+  !(pattern.stopsTarget && mustRun) && (routes !== undefined || !('hitsRoute' in pattern));
 
 /** The patterns that are possible in a lab of so many hosts, with this application. */
 export function kindsFor(kinds: readonly Pattern[], hostCount: number, application?: Application): readonly Pattern[] {

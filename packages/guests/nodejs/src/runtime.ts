@@ -59,6 +59,7 @@ export function* run(
 
 function* live(machine: Machine, sys: Sys, node: NodeProcess, main: string): Operation<number> {
   const { loop, threads } = node;
+  sys.wakeObserver?.guestBegan(sys.net.netns);
   threads.driver = { end, step: (thread, action) => step(machine, thread, action) };
   node.onEnd.add(() => threads.end());
   // Node.js waits only for the children that it has started itself.

@@ -48,6 +48,7 @@ export function* run(
     Ids.of(sys.credentials, confines?.capabilities, confines?.noNewPrivileges ?? false),
   );
   ownStreams(sys);
+  sys.wakeObserver?.guestBegan(sys.net.netns);
   SIGNAL_NAMES.forEach((name, signal) => {
     if (sys.ignores(`SIG${name}` as Signal)) process.signals.setAction(signal, IGNORED);
   });

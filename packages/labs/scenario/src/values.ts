@@ -117,3 +117,7 @@ export const textMatch = text.transform((source, context) => {
 
 /** One name or several. */
 export const names = word.transform((name) => [name]).or(z.array(word).min(1));
+
+/** Such as `GET /prices/*`. */
+export const requestPattern = text.transform((given) => given.trim())
+  .refine((given) => given.length > 0 && given.length <= 1000, 'expected 1 to 1000 characters, such as GET /prices/*');

@@ -16,6 +16,7 @@ import type { FlowCache } from './flow-cache/flow-cache.js';
 import type { NeighbourRoom } from './network/neighbour-room.js';
 import type { Path } from './network/path.js';
 import type { SnmpCounters } from './network/snmp.js';
+import type { StreamObserver } from './stream-observer.js';
 import type { SocketFaults } from './transport/tcp/impairment.js';
 import type { KernelTables, LinkRow } from './tables.js';
 
@@ -82,6 +83,7 @@ export interface KernelCore {
   readonly limitsIcmp: boolean;
   /** The lab's router knows the MACs of the hosts' NICs, so a frame in transit waits for no ARP. */
   readonly transitMacOf?: ((address: number | string) => number | undefined) | undefined;
+  readonly streams?: StreamObserver | undefined;
   readonly socketFaults?: SocketFaults | undefined;
   /** How many rows of neighbours all namespaces have together at most (gc_thresh3). */
   readonly neighboursMost: number;

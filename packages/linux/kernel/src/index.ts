@@ -33,6 +33,8 @@ export type {
   UdpSocket, UdpNotice, IcmpSocket, KeepaliveTimes, StreamSocket, TcpSettings, TcpSocket, TcpListener, SocketFactory,
     Datagram, DatagramOptions, IcmpMessage, IcmpNotice, Errno,
 } from './sockets.js';
+export type { HttpFailure, HttpFaults } from './transport/tcp/http-gate.js';
+export type { StreamObserver } from './stream-observer.js';
 export type { Cut, Impairment, SocketFaults } from './transport/tcp/impairment.js';
 export type { ListeningSocket } from './sockets.js';
 export type { Ancillary, UnixIdentity } from './transport/unix-socket.js';

@@ -63,6 +63,7 @@ export class Kernel implements KernelCore {
   crossing: Crossing | undefined = undefined;
   limitsIcmp = true;
   transitMacOf: KernelCore['transitMacOf'] = undefined;
+  streams: KernelCore['streams'] = undefined;
   socketFaults: KernelCore['socketFaults'] = undefined;
   onRebuffed: KernelCore['onRebuffed'] = undefined;
   neighboursMost = Infinity;

@@ -245,6 +245,8 @@ export interface TcpSocket extends StreamSocket {
   readonly id: number;
   /** For an observer: the program gives bytes to an established connection. */
   onSend?: (() => void) | undefined;
+  /** For an observer: a proxy passes on a request of this client. */
+  relays?(client: StreamSocket): void;
   /** As `receive`, into an array of the caller's, which saves one for each call: how many bytes; 0 at the end. */
   receiveInto(target: Uint8Array): number | undefined;
   /** As `receive`, but the bytes stay to be read. */

@@ -246,7 +246,8 @@ class Load {
   }
 
   private *one(sys: Sys, place: number): Operation<void> {
-    const { requests, sentAt, plan: { retry } } = this;
+    const { requests, sentAt, plan: { retry, target } } = this;
+    const ended = sys.wakeObserver?.beginRequest(sys.net.netns, sys.now() - sentAt[place]!);
     requests[place] = yield* this.attempt(sys, place, sentAt[place]!);
     for (const waitNs of backoffsOf(retry)) {
       if (requests[place] >= 0 || this.stopped) break;
@@ -255,6 +256,8 @@ class Load {
       this.attempts[place]!++;
       requests[place] = yield* this.attempt(sys, place, sys.now());
     }
+    ended?.({ workload: { target: target.text, firstDueAt: sentAt[0]! }, request: `request ${place + 1}`,
+      failure: this.reasons[-1 - requests[place]] });
     if (requests[place] < 0) this.failedAt = Math.max(this.failedAt, sentAt[place]!);
   }
 

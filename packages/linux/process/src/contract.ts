@@ -20,6 +20,7 @@ import type { SeenProcess } from './proc-pid.js';
 import type { ResourceLimits } from './resource-limits.js';
 import type { Outlet, TextSink, TextSource } from './text-stream.js';
 import type { UnixListener } from './unix.js';
+import type { WakeObserver } from './wake-observer.js';
 
 /** `argv[0]` is the name by which the program was called. The program returns its exit status. */
 export type Program = (sys: Sys, argv: readonly string[]) => Operation<number>;
@@ -55,6 +56,7 @@ export interface Sys {
   wallTime(at?: SimTime): WallTime;
   /** The lab's time, for runtimes that compare with a recording. {@link now} follows the host's clock faults. */
   trueNow(): SimTime;
+  readonly wakeObserver?: WakeObserver | undefined;
   /** A random stream that all processes of the host share. */
   readonly random: RandomStream;
   /** This process's own random stream. Drawing from it affects no other process. */

@@ -127,3 +127,4 @@ export { FIRST_INODE, tcpStateNumber } from './proc-net.js';
 export type { ThreadStalls } from './control-group.js';
 export type { AddedLoad, LoadListener, LoadPace, ReadOrder, Reshape, Subscribers, Surge } from './net-view.js';
 export type { Action, Tracer, TracingPort } from './tracer.js';
+export type { RequestEnd, WakeObserver } from './wake-observer.js';

@@ -6,6 +6,7 @@ import type { ComputingPort } from './computing/cpu-meter.js';
 import type { NetView, ServiceControl } from './contract.js';
 import type { EngineProcesses } from './socket-holders.js';
 import type { TracingPort } from './tracer.js';
+import type { WakeObserver } from './wake-observer.js';
 
 export interface ProcessPort {
   now(): SimTime;
@@ -30,6 +31,7 @@ export interface ProcessPort {
   readonly engine?: EngineProcesses;
   /** Absent where nobody observes side effects. */
   readonly tracing?: TracingPort | undefined;
+  wakes?: WakeObserver | undefined;
   /** The listeners on Unix sockets; absent where there are none. */
   readonly unix?: UnixListeners;
 }

@@ -8,6 +8,7 @@ import type { Credentials, FileTree, ProcessRow, Program, ProgramMark, Signal } 
 import type { Limits, ThreadStalls } from './control-group.js';
 import type { Ending } from './guest/runtime.js';
 import type { ProcessUsage } from './usage.js';
+import type { WakeObserver } from './wake-observer.js';
 
 /** A map, or a list of `NAME=VALUE`. The list takes less memory in the many processes that never read it. */
 export type Variables = ReadonlyMap<string, string> | readonly string[];
@@ -110,6 +111,7 @@ export interface ProcessTable {
   /** Undefined while no fault stalls single threads. */
   stallThreads(stalls: ThreadStalls | undefined): void;
   observeFreeComputing(observer: FreeComputingObserver): void;
+  observeWakes(observer: WakeObserver): void;
   /** No process of a container runs before this moment. */
   stall(pidns: string, until: SimTime): void;
   /** No process of a container runs again. If one is in the middle of a call, this throws to end it there. */

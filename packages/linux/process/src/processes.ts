@@ -21,6 +21,7 @@ import { Resting } from './resting.js';
 import { socketHolders } from './socket-holders.js';
 import { Terminal } from './terminal.js';
 import type { ProcessUsage } from './usage.js';
+import type { WakeObserver } from './wake-observer.js';
 
 /** Lower ids belong to what a real machine starts before anybody logs in. */
 const FIRST_PID = 1001;
@@ -254,6 +255,8 @@ export class Processes implements ProcessTable {
   set slowness(slowness: ProcessTable['slowness']) { this.machine.slowness = slowness; }
 
   stallThreads(stalls: ThreadStalls | undefined): void { this.machine.threadStalls = stalls; }
+
+  observeWakes(observer: WakeObserver): void { this.port.wakes = observer; }
 
   observeFreeComputing(observer: FreeComputingObserver): void { this.machine.onFreeComputing = observer; }
 

@@ -14,6 +14,7 @@ import { ProcessSockets } from './process-sockets.js';
 import type { ProcessStart } from './process-start.js';
 import type { ResourceLimits } from './resource-limits.js';
 import { FIRST_FREE_DESCRIPTOR } from './socket-holders.js';
+import type { WakeObserver } from './wake-observer.js';
 
 /** What only a guest's runtime knows of its process. */
 export interface GuestUsage {
@@ -42,6 +43,10 @@ export abstract class ObservedProcess extends ProcessSockets {
 
   get descriptors(): DescriptorTable {
     return (this.start.descriptors ??= tableOf(this.start, this.world.port)).limitedFor(this);
+  }
+
+  get wakeObserver(): WakeObserver | undefined {
+    return this.world.port.wakes;
   }
 
   get measuredCores(): number | undefined {

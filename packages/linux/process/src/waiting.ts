@@ -89,6 +89,7 @@ export class Waiting {
       const until = this.port.now() + ns;
       if (until >= NEVER) return;
       this.resume = resume as () => void;
+      this.port.wakes?.waits(this, this.port.now(), until);
       this.alarmed = this.port.schedule(until, ALARM, this);
     });
   }
@@ -112,6 +113,7 @@ export class Waiting {
   /** Ends a sleep. */
   woken(): void {
     const resume = this.resume!;
+    this.port.wakes?.timedOut(this);
     this.stop();
     this.step(resume);
   }
@@ -198,7 +200,8 @@ export class Waiting {
   /** Runs code of the program. An error that it throws ends only that program. */
   contained(action: () => void): void {
     const isWithin = this.running;
-    const { tracing } = this.port;
+    const { tracing, wakes } = this.port;
+    const outerActor = wakes?.enter(this);
     const outer = tracing?.running;
     this.running = true;
     if (tracing !== undefined) tracing.running = this.waiter;
@@ -208,6 +211,7 @@ export class Waiting {
       this.waiter.failed(error);
     }
     if (tracing !== undefined) tracing.running = outer;
+    wakes?.enter(outerActor);
     this.running = isWithin;
     if (!isWithin) this.waiter.stepped();
   }
@@ -232,7 +236,12 @@ export class Waiting {
   alarm(until: SimTime, action: () => void): () => void {
     if (until >= NEVER) return () => undefined;
     const { port } = this;
-    const ticket = port.schedule(until, CALL, action);
+    const { wakes } = port;
+    wakes?.waits(this, port.now(), until);
+    const ticket = port.schedule(until, CALL, wakes === undefined ? action : () => {
+      wakes.timedOut(this);
+      action();
+    });
     return () => port.cancel(ticket);
   }
 
@@ -240,7 +249,10 @@ export class Waiting {
   once(action: () => void): Wakeup {
     let ticket: Ticket | undefined;
     return {
-      call: () => { ticket ??= this.soon(action); },
+      call: () => {
+        this.port.wakes?.wakes(this);
+        ticket ??= this.soon(action);
+      },
       cancel: () => { if (ticket !== undefined) this.port.cancel(ticket); },
       rearm: () => { ticket = undefined; },
     };

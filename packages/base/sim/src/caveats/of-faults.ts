@@ -18,6 +18,11 @@ export const FAULT_CAVEATS = {
     says: (driver) => `a fault of a container's traffic has no effect on a network with the driver ${driver}`,
     doubt: { checks: 'after-fault', remedy: "give the fault the container's host and port" },
   },
+  'fault-beside-http': {
+    kind: 'no-effect',
+    says: (protocol) => `a fault of http has no effect on connections of ${protocol}; it reads only plain HTTP/1.1`,
+    doubt: none('the fault counts its own hits'),
+  },
   'fault-of-imitation': {
     kind: 'no-effect',
     says: () => 'the programs of an imitated image do not stall',

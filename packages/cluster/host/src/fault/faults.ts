@@ -67,7 +67,7 @@ export class Faults {
   /** Set in a frozen copy of a lab: rules no longer end or change with the time. */
   frozenAt: SimTime | undefined = undefined;
   /** Set once a rule has come, and in a lab whose links have traces. */
-  hasBegun: boolean;
+  private hasBegun: boolean;
   /** In a frozen copy: the ids of the rules and links that its probes have met. */
   readonly probedRules = new Set<string>();
   /** Like the rules, it outlasts a loss of power. */
@@ -91,6 +91,11 @@ export class Faults {
     this.countHit(id);
     this.noteEffect(id);
   };
+
+  /** The answer can show what a fault has done to the control plane. */
+  noteStoreConsulted(): void {
+    if (this.hasBegun) this.machine.emit({ type: 'StoreConsulted' });
+  }
 
   noteEffect(id: string): void {
     this.onMet?.(id.endsWith(STRUCK_SUFFIX) ? id.slice(0, -STRUCK_SUFFIX.length) : id);

@@ -9,7 +9,7 @@ import {
   type UseObserver,
   sizeIn,
 } from '@netreel/engine';
-import type { Cut, Impairment, SocketFaults } from '@netreel/kernel';
+import type { Cut, HttpFaults, Impairment, SocketFaults } from '@netreel/kernel';
 import { type ThreadStalls, errnoText } from '@netreel/process';
 import type { Machine, SimTime } from '@netreel/sim';
 import { DiskQueue } from '../capacity/disk-queue.js';
@@ -23,6 +23,7 @@ import {
   pathInContainer,
   sendLabel,
 } from './activity.js';
+import { HttpRules } from './http.js';
 import { isFrom } from './match.js';
 import type { EffectOf } from './effects/all.js';
 import type { FaultRule } from './rule.js';
@@ -30,10 +31,10 @@ import { type StormObserver, StormWatch, stormRecorder } from './storms.js';
 import { isNamed } from './named.js';
 import type { FileCallTriggers } from './triggers.js';
 
-type Kind = 'disk' | 'stream' | 'slow' | 'stall' | 'after-file-calls';
+type Kind = 'disk' | 'stream' | 'http' | 'slow' | 'stall' | 'after-file-calls';
 type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
 
-const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'stall', 'after-file-calls']);
+const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'http', 'slow', 'stall', 'after-file-calls']);
 
 export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   onRefusedWrite: RefusedWriteObserver | undefined = undefined;
@@ -42,6 +43,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   private freeWork: FreeWorkObserver | undefined = undefined;
   private readonly disk: DiskQueue | undefined;
   private readonly workers: Workers;
+  private readonly http: HttpRules;
   private storms: StormWatch | undefined;
   private rules: readonly RuleOf<Kind>[] = [];
   /** The containers in each network namespace that was asked for. */
@@ -59,6 +61,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
   ) {
     this.disk = machine.lab.diskSpeed && new DiskQueue(machine, machine.lab.diskSpeed);
     this.workers = new Workers(machine);
+    this.http = new HttpRules(machine, () => host().faults);
     this.storms = machine.lab.stormLimit && new StormWatch(machine, host, stormRecorder(machine, host));
     if (this.disk !== undefined || this.workers.areNeeded) this.changed();
   }
@@ -102,7 +105,7 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
     const needsBoth = this.observer !== undefined || this.disk !== undefined || has('disk');
     engine.files.gate = needsBoth || this.freeWork || has('after-file-calls') ? this : undefined;
     engine.files.onUse = this.onUse;
-    kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream') ? this : undefined;
+    kernel.socketFaults = needsBoth || this.workers.areNeeded || has('stream', 'http') ? this : undefined;
     kernel.onRebuffed = this.storms?.rebuffed;
     dockerd.names.onAnswered = this.storms?.answered;
     processes.slowness = has('slow') ? (id) => this.imposedNs('slow', id) : undefined;
@@ -217,6 +220,14 @@ export class ProgramFaults implements FileGate, SocketFaults, ThreadStalls {
       struck: (action, amount) =>
         this.noteMet(rules.filter(({ effect }) => effect.action === action && effect.amount === amount)),
     };
+  }
+
+  httpFaultsOf(netns: string, localPort: number): HttpFaults | undefined {
+    if (this.rules.length === 0) return undefined;
+    const rules = this.rulesFor('http', this.tenantsOf(netns)).filter(
+      ({ effect: { ports } }) => ports.length === 0 || ports.includes(localPort),
+    );
+    return rules.length === 0 ? undefined : this.http.faultsOf(rules);
   }
 
   heldNs(netns: string): number {

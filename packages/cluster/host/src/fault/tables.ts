@@ -7,11 +7,10 @@ import type { FaultRule } from './rule.js';
 /** By id, in the order in which they came: that is the order in which they are asked. */
 export type FaultRules = Map<string, FaultRule>;
 
-const EVIDENCE = new Set(['FaultMet', 'FaultStruck', 'OutageMet', 'LinkOutageMet', 'StoreConsulted']);
-
 /** Applies an event about faults; false when the event is about something else. */
 export function evolveFaults(rules: FaultRules, event: AnyRecord): boolean {
-  if (EVIDENCE.has(event.type)) return true;
+  if (event.type === 'FaultMet' || event.type === 'FaultStruck' || event.type === 'OutageMet') return true;
+  if (event.type === 'LinkOutageMet' || event.type === 'StoreConsulted') return true;
   if (event.type === 'FaultAdded') {
     const rule = ruleOf((event as unknown as { rule: unknown }).rule);
     rules.set(rule.id, rule);

@@ -57,8 +57,9 @@ export class FoundTargets {
         const { kind } = rule.effect;
         this.note(rule.id, kind === 'after-file-calls' ? { ...target, kind: 'awaited container' } : target);
         if (kind === 'stall') this.reportSimulated(target.name);
-        if (target.kind === 'container' && (rule.inside !== undefined || kind === 'stream')) {
-          this.reportUnreached(target.name, kind === 'stream' ? ['host'] : ['host', 'macvlan', 'ipvlan']);
+        const isAtSockets = kind === 'stream' || kind === 'http';
+        if (target.kind === 'container' && (rule.inside !== undefined || isAtSockets)) {
+          this.reportUnreached(target.name, isAtSockets ? ['host'] : ['host', 'macvlan', 'ipvlan']);
         }
       }
     }

@@ -1,6 +1,7 @@
 // The event loop of one program, as libuv has it, in virtual time: what was completed, what the kernel has to say, then
 // immediates, closings and timers, until nothing is due at this moment.
 
+import type { Sys } from '@netreel/process';
 import { NEVER, type SimTime } from '@netreel/sim';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext, AsyncContexts } from './async-context.js';
@@ -23,6 +24,7 @@ interface Alarm {
 
 /** What the loop leans on. */
 export interface LoopOwner {
+  readonly sys: Pick<Sys, 'wakeObserver'>;
   readonly clock: Clock;
   readonly contexts: AsyncContexts;
   readonly work?: { settle(): boolean } | undefined;
@@ -257,6 +259,7 @@ export class Loop {
 
   private runTimers(): void {
     this.timerMs = Infinity;
+    this.owner.sys.wakeObserver?.timedOut();
     this.call(() => {
       const { clock } = this.owner;
       const next = this.nextTimer();

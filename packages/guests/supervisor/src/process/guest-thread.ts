@@ -17,7 +17,6 @@ import {
 import { answering } from '../cores/caller.js';
 import type { Delay } from '../cores/inspection.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';
-import { CLOCK_WORD } from '../real/clock-page.js';
 import { ARGUMENTS, REGISTER, type Registers } from '../real/registers.js';
 import type { Finding } from '../real/spin.js';
 import { AT_CALL } from '../real/tracee.js';
@@ -29,12 +28,13 @@ import { type Stop, Walk } from '../stalls/walk.js';
 import { READING_CALLS } from '../time/busy-period.js';
 import { Calibration } from '../time/calibration.js';
 import { MeasuredWork } from '../time/measured-work.js';
-import { Readings, takenReadings } from '../time/readings.js';
+import { Readings, UNREAD_PAGE, takenReadings } from '../time/readings.js';
 import { callText, resultText, signalText } from '../trace/text.js';
 import type { GuestContainer } from './container.js';
 import { STOP } from './guest-log.js';
 import type { GuestProcess } from './guest-process.js';
 import { passInterruptions } from './interruptions.js';
+import { unknownCall } from './unknown-call.js';
 
 /** A handler that needs more of a thread than {@link Thread} has. */
 export type ThreadHandler = (thread: GuestThread) => Result | Blocking;
@@ -44,8 +44,6 @@ export type ThreadCalls = Readonly<Partial<Record<CallName, ThreadHandler>>>;
 /** A thread that spins sleeps in between, each time twice as long. */
 const SPIN_SLEEP_NS = { first: 10 * MICROSECOND, most: 100 * MILLISECOND } as const;
 const NEVER_READY = (): boolean => false;
-/** Stands for the clock page at a call that the guest has answered, before which it has read no clock. */
-const UNREAD_PAGE = new Int32Array(CLOCK_WORD.clocks);
 
 /** The real kernel does not know it: it is a set of registers. */
 export class GuestThread implements Thread {
@@ -122,12 +120,14 @@ export class GuestThread implements Thread {
     let end = endOf();
     if (end !== undefined) return end;
     this.calibration.waited();
+    if (until < NEVER) this.sys.wakeObserver?.waits(this, this.container.clock.now, until);
     const subscriptions = sources.map((source) => source.subscribe(() => this.wake()));
     try {
       for (this.until = until; end === undefined; end = endOf()) {
         this.isAwake = false;
         yield;
       }
+      if (end === 'timeout') this.sys.wakeObserver?.timedOut(this);
       return end;
     } finally {
       this.until = NEVER;
@@ -145,6 +145,7 @@ export class GuestThread implements Thread {
   }
 
   wake(): void {
+    this.sys.wakeObserver?.wakes(this);
     this.isAwake = true;
     this.process.wake();
   }
@@ -341,6 +342,7 @@ export class GuestThread implements Thread {
   private answer(): void {
     let result: Result;
     answering.thread = this;
+    const outer = this.sys.wakeObserver?.enter(this);
     try {
       const answer = this.waiting ?? (this.container.handlers[this.callNumber] ?? unknownCall)(this);
       if (typeof answer === 'object') {
@@ -357,6 +359,7 @@ export class GuestThread implements Thread {
       result = error.errno;
     } finally {
       answering.thread = undefined;
+      this.sys.wakeObserver?.enter(outer);
     }
     this.finishCall(result ?? 0);
   }
@@ -392,9 +395,4 @@ export class GuestThread implements Thread {
     const { sys, container } = this;
     container.settings.observer!.called({ at: this.labTime, container: sys.container ?? '', tid: this.tid, text });
   }
-}
-
-function unknownCall(thread: GuestThread): Result {
-  thread.unsupported(`the system call ${callName(ARCH.callNumber(thread.registers))}`);
-  return 'ENOSYS';
 }

@@ -67,3 +67,6 @@ export class Readings {
 export function takenReadings(page: Int32Array): number {
   return Math.min(READINGS_BETWEEN_STOPS, page[CLOCK_WORD.taken]! >>> 0);
 }
+
+/** Stands for the clock page at a call that the guest has answered, before which it has read no clock. */
+export const UNREAD_PAGE = new Int32Array(CLOCK_WORD.clocks);

@@ -48,6 +48,8 @@ const FAULTS = [
   },
   { 'power-loss': 'a', 'unsynced': 'torn' },
   { 'power-loss': 'a', 'kill': 'x', 'container': 'y', 'after-file-calls': 3, 'unsynced': 'lost', 'restore': true },
+  { http: 503, container: ['x', 'y'], port: 80, request: 'GET /prices/*', share: '20%', times: 3 },
+  { http: 'slow', by: '1s', container: 'x' },
   { reset: 'x', every: '1s', slice: 1, join: '50ms', container: ['x', 'y'], port: 80 },
   { cut: 100, container: 'x', direction: 'in', times: 1 },
   { outside: 'slow', by: '1s', chance: '10%' },

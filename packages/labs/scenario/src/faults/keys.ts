@@ -39,7 +39,7 @@ const port = whole(1, 65_535);
 export const FAULT_PARAMETERS = {
   'by': faultDuration.describe(
     'The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), '
-      + 'slow-start (2s), disk: slow (1s) or outside: slow (2s); with stall, the longest (50ms)',
+      + 'slow-start (2s), disk: slow (1s) or slow of http and outside (2s); with stall, the longest (50ms)',
   ),
   'bytes': count.describe(
     'With corrupt: number of changed bytes (default: 1); with truncate: of lost bytes (default: 1 to 512, at random)',
@@ -92,7 +92,7 @@ export const FAULT_SELECTORS = {
   'smaller-than': count.describe('Only frames smaller than this many bytes'),
   'container': names.describe(
     'Apply at the veths of these containers instead of the underlay; with dns, the '
-      + 'clients; with cut, slice, join, disk or after-file-calls, the affected containers',
+      + 'clients; with cut, slice, join, http, disk or after-file-calls, the affected containers',
   ),
   'direction': oneOf(['in', 'out', 'both']).describe('With container or isolate: in, out or both (the default)'),
   'chance': share.describe('Probability that a matching message is affected'),

@@ -1,15 +1,17 @@
 // The rows of the fault kinds that act on the calls of containers' programs. They join the table of faults/kinds.ts.
 
+import type { ProgramChoices } from '@netreel/schedules';
 import { MILLISECOND, SECOND } from '@netreel/sim';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { type FaultOptions, count, faultDuration } from './keys.js';
-import { perContainer, row } from './row.js';
-import { names, oneOf } from '../values.js';
+import { type ProgramPatternRow, perContainer, row } from './row.js';
+import { names, oneOf, requestPattern, share, whole } from '../values.js';
 
 const SLOW_PROGRAM_NS = 50 * MILLISECOND;
 const LONGEST_STALL_NS = 50 * MILLISECOND;
 const SLOW_SYNC_NS = SECOND;
 const SLOW_START_NS = 2 * SECOND;
+export const SLOW_ANSWER_NS = 2 * SECOND;
 
 const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, example: string, description: string) =>
   row({
@@ -30,6 +32,20 @@ const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, e
         direction,
       })),
   });
+
+const onRoute = (
+  traits: Pick<ProgramPatternRow, 'name' | 'rank' | 'description' | 'weight'>,
+  keysOf: (choices: ProgramChoices) => object,
+): ProgramPatternRow => ({
+  ...traits,
+  hitsRoute: true,
+  needs: ['a service that another calls by HTTP', ({ targets }) => targets.some(({ routes }) => routes !== undefined)],
+  drawFor: (choices) => ({
+    ...keysOf(choices),
+    container: choices.target.name,
+    request: choices.pick(choices.target.routes!),
+  }),
+});
 
 /** By their keys. */
 export const PROGRAM_FAULTS = {
@@ -64,6 +80,56 @@ export const PROGRAM_FAULTS = {
     '50ms',
     'Hold back what container receives by TCP for this long, so that one read returns all of it',
   ),
+  'http': row({
+    scope: 'host',
+    family: 'network',
+    description: 'Break the HTTP/1.1 requests to container: hang, slow, lose-answer, or a status such as 503',
+    value: z.union(
+      [oneOf(['hang', 'slow', 'lose-answer']), whole(400, 599)],
+      'expected hang, slow, lose-answer, or a status from 400 to 599',
+    ),
+    example: '503',
+    needsContainer: true,
+    parameters: ['by'],
+    ownParameters: {
+      request: requestPattern.describe('With http: only these requests, such as GET /prices/*'),
+      share: share.describe('With http: the share of the requests that fail (default: 100%)'),
+    },
+    selectors: ['from', 'container', 'port', 'chance', 'times'],
+    drawnForPrograms: [
+      onRoute(
+        { name: 'http-lose-answer', rank: 8, weight: 3, description: 'A service acts, and its response is lost' },
+        ({ pick }) => ({ http: 'lose-answer', share: pick(['20%', '50%']) }),
+      ),
+      onRoute({ name: 'http-error', rank: 9, description: 'A route responds with 503 or 429' }, ({ pick }) => ({
+        http: pick([503, 429]),
+        share: pick(['20%', '100%']),
+      })),
+      onRoute({ name: 'http-slow', rank: 10, description: 'A route responds 500 ms to 10 s late' }, ({ pick }) => ({
+        http: 'slow',
+        by: pick(['500ms', '2s', '10s']),
+      })),
+    ],
+    problem(failure, { by, share, chance, request = '' }) {
+      if (by !== undefined && failure !== 'slow') return { path: ['by'], problem: 'by belongs to http: slow' };
+      if (share !== undefined && chance !== undefined)
+        return { path: ['chance'], problem: 'chance and share mean the same; remove one' };
+      if (/^([a-z*-]+)?( *[/*][^\s?]*)?$/i.test(request)) return undefined;
+      return {
+        path: ['request'],
+        problem: 'expected a method, a path without a query, or both, such as GET /prices/*',
+      };
+    },
+    rules: (failure, { container: containers = [], port: ports = [], request = '', share, by = SLOW_ANSWER_NS }) =>
+      perContainer('http', containers, (container) => ({
+        kind: 'http',
+        container,
+        ports,
+        request,
+        failure,
+        delayNs: failure === 'slow' ? by : 0,
+      })).map((rule) => ({ ...rule, ...(share !== undefined && { chancePpm: share }) })),
+  }),
   'slow': row({
     scope: 'host',
     family: 'network',

@@ -1,12 +1,10 @@
 // The fault kind `outside`. Its row joins the table of faults/kinds.ts.
 
-import { SECOND } from '@netreel/sim';
 import { z } from 'zod';
+import { SLOW_ANSWER_NS } from '../faults/programs.js';
 import { row } from '../faults/row.js';
 import { choices } from '../similar.js';
 import { oneOf, whole } from '../values.js';
-
-const SLOW_ANSWER_NS = 2 * SECOND;
 
 export const OUTSIDE_FAULT = row({
   scope: 'host',

@@ -1,6 +1,6 @@
 // One UDP socket: its addresses, its queue, its pending error. RFC 768 "User Interface", RFC 1122 section 4.1.4.
 
-import { IPV6_UNSPECIFIED, isMulticastIpv4, type Address, type Ipv4 } from '@netreel/wire';
+import { DNS_PORT, IPV6_UNSPECIFIED, isMulticastIpv4, type Address, type Ipv4 } from '@netreel/wire';
 import type { KernelPort } from '../contract.js';
 import type { Datagram, DatagramOptions, Errno, UdpNotice, UdpSocket } from '../sockets.js';
 import type { SocketFlows } from '../flow-cache/socket-flows.js';
@@ -117,6 +117,7 @@ export class BoundUdpSocket implements UdpSocket {
     this.onSend?.(port, payload);
     // Docker's embedded DNS server has its sockets in the container's namespace.
     if (this.localAddress !== EMBEDDED_DNS) this.udp.tellSent(this.localPort, port, payload);
+    this.observe(address, port, payload);
     return source === undefined && options === undefined && this.mark === 0
       ? this.udp.output.send(this, address, port, payload)
       : this.udp.output.sendSlowly(this, address, port, payload, source, options);
@@ -129,7 +130,14 @@ export class BoundUdpSocket implements UdpSocket {
     const datagram = count === 0 ? first : joinSegments([first, ...this.queue.splice(0, count)]);
     this.first = this.queue.length === 0 ? undefined : this.queue.shift();
     this.queuedBytes -= datagram.payload.length;
+    this.observe(datagram.source, datagram.sourcePort, datagram.payload);
     return datagram;
+  }
+
+  private observe(remote: Address, remotePort: number, payload: Uint8Array): void {
+    const { core, netns } = this.udp;
+    if (remotePort !== DNS_PORT || this.localAddress === EMBEDDED_DNS) return;
+    core.streams?.resolving(netns, this, remote, payload);
   }
 
   receiveNotice(): UdpNotice | undefined {
@@ -157,6 +165,7 @@ export class BoundUdpSocket implements UdpSocket {
     this.queue.length = 0;
     this.queuedBytes = 0;
     this.onReadable = this.onWritable = undefined;
+    this.udp.core.streams?.datagramsEnded(this);
     this.udp.close(this);
   }
 

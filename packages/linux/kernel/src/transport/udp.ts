@@ -38,7 +38,7 @@ export class Udp implements NetworkErrorReceiver {
   /** Counts what changes the socket that a datagram is for: binding, connecting, redirecting, closing. */
   bindings = 0;
 
-  constructor(private readonly core: KernelCore, readonly netns: string, private readonly layers: NetworkLayers,
+  constructor(readonly core: KernelCore, readonly netns: string, private readonly layers: NetworkLayers,
     random: RandomStream, readonly payloads: Payloads,
     private readonly security: Security) {
     this.ports = new Ports(core, netns, random);

@@ -115,7 +115,9 @@ function scenarioLinkOf(sys: Sys, { name, link = name }: ClientsPlan, progress: 
 
 function runtimeOf(sys: Sys, plan: ClientsPlan, transports: Transports): ClientRuntime {
   const { pool, progress, soleSession } = transports;
+  const { wakeObserver } = sys;
   return {
+    beginRequest: wakeObserver && (() => wakeObserver.beginRequest(sys.net.netns, 0)),
     now: () => sys.now(),
     trueNow: () => sys.trueNow(),
     sleep: (ns) => sys.sleep(ns),

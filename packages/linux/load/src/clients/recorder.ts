@@ -72,7 +72,15 @@ export class Recorder {
   }
 
   /** Returns the operation once it has ended. The caller records it. */
-  *perform(
+  *perform(...given: Parameters<Recorder['carryOut']>): Operation<ClientOperation> {
+    const ended = given[0].beginRequest?.();
+    const done = yield* this.carryOut(...given);
+    const failure = done.outcome === 'ok' ? undefined : (done.reason ?? done.outcome);
+    ended?.({ workload: this.plan.name, request: `${done.type} of client ${done.client}`, failure });
+    return done;
+  }
+
+  private *carryOut(
     runtime: ClientRuntime,
     client: number,
     { wantsLocal, shape, ...invocation }: Invocation & Pick<Call, 'wantsLocal' | 'shape'>,

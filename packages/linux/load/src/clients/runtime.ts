@@ -1,6 +1,6 @@
 // What clients need of the place where they run: a process in the lab, or the process of a test.
 
-import { type AddedLoad, type ReadOrder, bytesOf } from '@netreel/process';
+import { type AddedLoad, type ReadOrder, type RequestEnd, bytesOf } from '@netreel/process';
 import { toBase64 } from '@netreel/programs';
 import type { Caveat, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
@@ -67,6 +67,8 @@ export interface ClientRuntime {
    * that can stream passes its messages to `listener`, for as long as that wants them.
    */
   send(operation: OperationPlan, call: Call, until: SimTime, listener?: Listener): Operation<Reply | Completion>;
+  /** Set while somebody observes what requests wait for. The result is called at the operation's end. */
+  readonly beginRequest?: (() => (end: RequestEnd) => void) | undefined;
   /** Ends the sessions that `send` has kept open. */
   closeSessions?(): Operation<void>;
   /** Runs all tasks at the same time. Returns how one was ended, unless all came to their end. */

@@ -48,6 +48,7 @@ export class Relay implements Talk {
       if (this.isOver) return undefined;
       if (typeof server === 'string') return void this.fail(`connect() failed (${server})`);
       this.server = server;
+      server.socket.relays?.(this.request.client.socket);
       this.deadline = this.after('proxy_read_timeout');
       for (const bytes of this.sent!) server.send(bytes);
       return {

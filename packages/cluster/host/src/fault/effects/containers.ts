@@ -1,10 +1,12 @@
 // What happens to containers and to the calls of their programs.
 
+import type { HttpFailure } from '@netreel/kernel';
 import { writeDuration } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import type { InsideMatch } from '../rule.js';
 import type { Declarations, Restoring } from './declaration.js';
 import { HOST_EFFECTS, type PowerLoss } from './hosts.js';
+import { failureText } from './router.js';
 import { durationIfAny } from './spelling.js';
 
 export type ContainerEffect =
@@ -32,6 +34,15 @@ export type ContainerEffect =
       readonly amount: number;
       readonly ports: readonly number[];
       readonly direction: InsideMatch['direction'];
+    }
+  /** The requests to a container that fit the pattern `request` fail, or all if it is empty. */
+  | {
+      readonly kind: 'http';
+      readonly container: string;
+      readonly ports: readonly number[];
+      readonly request: string;
+      readonly failure: HttpFailure;
+      readonly delayNs: number;
     }
   /** A container's programs wait so long before each turn. */
   | { readonly kind: 'slow'; readonly container: string; readonly delayNs: number }
@@ -99,6 +110,20 @@ export const CONTAINER_EFFECTS: Declarations<ContainerEffect> = {
     }),
     isLostInCopy: true,
     isBearable: ({ action }) => action !== 'cut',
+  },
+  'http': {
+    words: ({ container, ports, request, failure, delayNs }, { chancePpm }) =>
+      `${request || 'HTTP'} of ${container}${portsText(ports)} ${failureText(failure, delayNs, chancePpm)}`,
+    size: ({ failure }) => String(failure),
+    written: ({ container, ports, request, failure, delayNs }) => ({
+      http: failure,
+      container,
+      port: ports,
+      request: request || undefined,
+      by: durationIfAny(delayNs),
+    }),
+    isLostInCopy: true,
+    isBearable: ({ failure }) => failure === 'slow',
   },
   'slow': {
     words: ({ container, delayNs }) => `container ${container} slow by ${writeDuration(delayNs)}`,

@@ -17,8 +17,7 @@ export type RouterEffect =
 export const ROUTER_EFFECTS: Declarations<RouterEffect> = {
   'outside': {
     words({ service, failure, delayNs }, { chancePpm }) {
-      const share = chancePpm < ALWAYS_PPM ? ` in ${percent(chancePpm)} of the calls` : '';
-      return `${service || 'each outside service'} ${failureText(failure, delayNs)}${share}`;
+      return `${service || 'each outside service'} ${failureText(failure, delayNs, chancePpm)}`;
     },
     size: ({ failure }) => String(failure),
     written: ({ service, failure, delayNs }) => ({
@@ -40,12 +39,14 @@ export const ROUTER_EFFECTS: Declarations<RouterEffect> = {
   },
 };
 
-function failureText(failure: GatewayFailure, delayNs: number): string {
-  if (typeof failure === 'number') return `answers ${failure}`;
-  return {
+export function failureText(failure: GatewayFailure, delayNs: number, chancePpm: number): string {
+  const share = chancePpm < ALWAYS_PPM ? ` in ${percent(chancePpm)} of the calls` : '';
+  if (typeof failure === 'number') return `answers ${failure}${share}`;
+  const text = {
     'hang': 'hangs',
     'refuse': 'refuses',
     'slow': `is slow by ${writeDuration(delayNs)}`,
     'lose-answer': 'acts and loses its answer',
   }[failure];
+  return text + share;
 }

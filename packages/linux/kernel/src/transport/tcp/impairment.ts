@@ -6,10 +6,11 @@ import type { TcpSendFlags } from '../../sockets.js';
 import { abort } from './close.js';
 import type { Connection } from './connection.js';
 import { HeldAnswers } from './held-answers.js';
+import type { HttpFaults } from './http-gate.js';
 import { resetConnection } from './reset.js';
 import { pushOut } from './send.js';
 import { after } from './sequence.js';
-import { flush, write } from './write.js';
+import { enqueue, flush, write } from './write.js';
 
 /** A connection is reset when more than `bytes` would pass in one direction. Each object counts anew. */
 export interface Cut {
@@ -32,6 +33,7 @@ export interface Impairment {
 /** A kernel has one only while a fault or an observer needs it. */
 export interface SocketFaults {
   impairmentOf(netns: string, localPort: number, remotePort: number): Impairment | undefined;
+  httpFaultsOf(netns: string, localPort: number): HttpFaults | undefined;
   /** How long data that is sent now stays in its socket. */
   heldNs(netns: string): number;
   /** A server begins an answer. Returns the time until one of its workers has finished it. */
@@ -170,13 +172,26 @@ export class ImpairedStream {
       else (this.answers ??= new HeldAnswers(connection)).add(piece, serviceNs);
     }
     if (taken > left) {
-      this.hold(this.answers?.flush() ?? 0);
-      this.isCutting = true;
-      flush(connection);
-      this.later(0, () => this.resetWhenDrained());
+      this.cut();
       cut!.struck();
     }
     return taken;
+  }
+
+  /** Sends a few bytes behind all that the program has written, whether the send buffer has room or not. */
+  inject(bytes: Uint8Array): void {
+    if (this.heldBytes > 0) return this.answers!.add(bytes, 0);
+    enqueue(this.connection, bytes, 0, bytes.length);
+    pushOut(this.connection);
+  }
+
+  /** Resets the connection once the bytes so far have left. */
+  cut(): void {
+    if (this.isCutting) return;
+    this.hold(this.answers?.flush() ?? 0);
+    this.isCutting = true;
+    flush(this.connection);
+    this.later(0, () => this.resetWhenDrained());
   }
 
   /** The program closes or shuts down the socket. Returns whether that ended the connection. */

@@ -122,6 +122,7 @@ function establish(connection: Connection, segment: Segment | undefined): void {
   connection.receiveWindow.establish();
   connection.congestion.start(connection);
   connection.sendBuffer.tune();
+  connection.side.core.streams?.established(connection);
   connection.become({ name: 'ESTABLISHED' });
 }
 

@@ -152,6 +152,8 @@ function takeBytes(connection: Connection, segment: Segment): void {
   noteData(connection, segment);
   if (outOfOrder.count > 0) closeGap(connection);
   connection.counts.bytesReceived += distance(connection.rcvNxt, rcvNxt);
+  connection.side.core.streams?.arrived(connection, distance(connection.rcvNxt, rcvNxt),
+    segment.options.stamped ? segment.options.stamp : undefined);
 }
 
 /** The first full segment that echoes a timestamp shows the round trip to the receiver. */

@@ -3,13 +3,14 @@
 import type { SimTime } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import {
-  DEFAULT_TCP_SETTINGS, type Errno, type KeepaliveTimes, type PortReuse, type TcpSendFlags, type TcpSettings,
-  type TcpSocket,
+  DEFAULT_TCP_SETTINGS, type Errno, type KeepaliveTimes, type PortReuse, type StreamSocket, type TcpSendFlags,
+  type TcpSettings, type TcpSocket,
 } from '../../sockets.js';
 import { abort, finish, release } from './close.js';
 import { type CongestionName, defaultCongestionControl } from './congestion/all.js';
 import type { Connection, Owner } from './connection.js';
 import { acknowledgeRead, setQuickAck } from './delayed-ack.js';
+import { type GatedSocket, HttpGate } from './http-gate.js';
 import { ImpairedStream } from './impairment.js';
 import { type TcpInfo, infoOf } from './info.js';
 import { startKeepalive, stopKeepalive } from './keepalive.js';
@@ -22,7 +23,7 @@ const PORT_MAX = 65535;
 const REBUFFS: ReadonlySet<Errno | undefined> = new Set<Errno>(['ECONNREFUSED', 'ECONNRESET', 'EPIPE']);
 const NOTHING = new Uint8Array(0);
 
-export class BoundTcpSocket implements TcpSocket, Owner {
+export class BoundTcpSocket implements TcpSocket, Owner, GatedSocket {
   onReadable: (() => void) | undefined = undefined;
   onWritable: (() => void) | undefined = undefined;
   onSend: (() => void) | undefined = undefined;
@@ -39,6 +40,8 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   private openedAt: SimTime = -1;
   private closed = false;
   private impaired: ImpairedStream | undefined = undefined;
+  /** Only a server's end has one. */
+  private gate: HttpGate | undefined = undefined;
 
   constructor(private readonly tcp: Tcp, readonly id: number) {}
 
@@ -49,6 +52,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     socket.localAddress = connection.local;
     socket.localPort = connection.localPort;
     socket.settings = connection.settings;
+    socket.gate = new HttpGate(connection, socket);
     socket.adopt(connection);
     // It may have ended while it waited.
     if (connection.state.name === 'CLOSED') socket.error = connection.state.error;
@@ -102,7 +106,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     if ('sendBufferBytes' in changes || 'unsentLimitBytes' in changes) offerRoom(connection);
   }
 
-  get unreadBytes(): number { return this.faulty?.visibleBytes() ?? this.connection?.receiveRing.length ?? 0; }
+  get unreadBytes(): number { return this.gated(this.faulty?.visibleBytes()); }
 
   get hasPeerFinished(): boolean { return this.connection?.finReceived === true && !this.hidesBytes; }
 
@@ -111,6 +115,11 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     const { connection } = this;
     if (this.tcp.core.socketFaults === undefined || connection === undefined) return undefined;
     return this.impaired ??= new ImpairedStream(connection, this);
+  }
+
+  /** The unread bytes, but no more than `mostBytes`, and than the gate lets through. */
+  private gated(mostBytes = Infinity): number {
+    return Math.min(mostBytes, this.gate?.visibleBytes() ?? this.connection?.receiveRing.length ?? 0);
   }
 
   private get hidesBytes(): boolean { return this.unreadBytes < this.connection!.receiveRing.length; }
@@ -137,7 +146,12 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     if (this.connection !== undefined) return 'EISCONN';
     if (!Number.isInteger(port) || port < 1 || port > PORT_MAX) return 'EINVAL';
     const connection = this.tcp.open(this, address, port);
-    if (typeof connection === 'string') return connection;
+    const { streams } = this.tcp.core;
+    if (typeof connection === 'string') {
+      streams?.unrouted(this.tcp.netns, address, port, connection);
+      return connection;
+    }
+    streams?.connecting(connection);
     this.openedAt = this.tcp.core.port.now();
     this.adopt(connection);
     return undefined;
@@ -160,13 +174,22 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     if (name === 'SYN-SENT' || name === 'SYN-RECEIVED') return 0;
     if (name !== 'ESTABLISHED' && name !== 'CLOSE-WAIT') return 'EPIPE';
     this.onSend?.();
+    if (this.gate?.swallows(bytes) === true) return bytes.length;
     const impaired = this.faulty ?? this.impaired;
-    if (impaired !== undefined) return impaired.send(bytes, flags) || (this.takeError() ?? 0);
-    return write(connection, bytes, flags);
+    const count = impaired === undefined ? write(connection, bytes, flags) : impaired.send(bytes, flags);
+    if (count === 0) return impaired === undefined ? 0 : (this.takeError() ?? 0);
+    this.gate?.wrote(bytes, count);
+    this.tcp.core.streams?.wrote(connection, bytes.subarray(0, count));
+    return count;
+  }
+
+  relays(client: StreamSocket): void {
+    const served = client instanceof BoundTcpSocket ? client.connection : undefined;
+    if (this.connection && served) this.tcp.core.streams?.relays(this.connection, served);
   }
 
   receive(mostBytes = 65_536): Uint8Array | undefined {
-    const count = Math.min(this.faulty?.readableBytes() ?? this.connection?.receiveRing.length ?? 0, mostBytes);
+    const count = Math.min(this.gated(this.faulty?.readableBytes()), mostBytes);
     const bytes = count <= 0 || this.closed ? NOTHING : this.tcp.payloads.take(count);
     return this.receiveInto(bytes) === undefined ? undefined : bytes;
   }
@@ -174,20 +197,30 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   receiveInto(target: Uint8Array): number | undefined {
     const { connection } = this;
     if (connection === undefined || this.closed) return undefined;
-    const ring = connection.receiveRing;
     const { faulty } = this;
-    const count = Math.min(faulty?.readableBytes() ?? ring.length, target.length);
+    const count = Math.min(this.gated(faulty?.readableBytes()), target.length);
     if (count === 0) {
       faulty?.read(0);
-      return this.atEnd() ? 0 : undefined;
+      if (!this.atEnd()) return undefined;
+      this.tcp.core.streams?.ended(connection, 'eof');
+      return 0;
     }
-    ring.copy(0, count, target, 0);
+    connection.receiveRing.copy(0, count, target, 0);
+    this.drop(target, count);
+    this.gate?.read(target, count);
+    faulty?.read(count);
+    return count;
+  }
+
+  /** `bytes` begins with what leaves the receive buffer. */
+  private drop(bytes: Uint8Array, count: number): void {
+    const connection = this.connection!;
+    const ring = connection.receiveRing;
     ring.drop(count);
     if (ring.length === 0 && connection.finReceived) ring.clear();
     connection.receiveWindow.tune(count);
     if (connection.state.name !== 'CLOSED') acknowledgeRead(connection);
-    faulty?.read(count);
-    return count;
+    this.tcp.core.streams?.read(connection, bytes.subarray(0, count));
   }
 
   peek(mostBytes: number): Uint8Array | undefined {
@@ -244,10 +277,26 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     return error;
   }
 
+  // --- seen from the gate ---
+
+  discard(bytes: Uint8Array): void {
+    this.drop(bytes, bytes.length);
+  }
+
+  inject(bytes: Uint8Array): void {
+    if (this.state !== 'ESTABLISHED' && this.state !== 'CLOSE-WAIT') return;
+    (this.impaired ??= new ImpairedStream(this.connection!, this)).inject(bytes);
+    this.tcp.core.streams?.wrote(this.connection!, bytes);
+  }
+
+  cut(): void {
+    (this.impaired ??= new ImpairedStream(this.connection!, this)).cut();
+  }
+
   // --- seen from the protocol ---
 
   wakeReader(): void {
-    if (this.faulty?.visibleBytes() !== 0 || !this.hidesBytes) this.onReadable?.();
+    if (this.unreadBytes > 0 || !this.hidesBytes) this.onReadable?.();
   }
 
   wasCut(): void {
@@ -262,6 +311,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   ended(): void {
     const { state, side, remote, remotePort } = this.connection!;
     if (state.name === 'CLOSED') this.error = state.error;
+    if (this.error !== undefined) side.core.streams?.ended(this.connection!, this.error);
     const { openedAt } = this;
     if (openedAt >= 0 && REBUFFS.has(this.error)) side.core.onRebuffed?.(side.netns, remote, remotePort, openedAt);
     this.onReadable?.();
@@ -289,6 +339,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
 
   private leave(): void {
     this.closed = true;
+    if (this.connection !== undefined) this.tcp.core.streams?.ended(this.connection, 'closed');
     this.onReadable = undefined;
     this.onWritable = undefined;
   }

@@ -116,6 +116,7 @@ export function transmit(connection: Connection, sequence: number, count: number
     frame.segmentBytes = count / segments;
   }
   if (count > 0) {
+    connection.side.core.streams?.transmitted(connection, isNewData ? count : 0, stampNow(connection));
     frame.account = connection.account;
     frame.continues = isNewData && (flags & TCP_FLAG.fin) === 0 && plus(sequence, count) !== connection.nxt;
     connection.sendRing.copy(distance(sequence, connection.ringStart), count, frame.buffer, frame.end - count);
