@@ -19,6 +19,7 @@ const AREAS = {
   'quick/ext4': ['packages/linux/process', 'packages/docker/engine/src/file'],
   'quick/tidy': [''],
   'full/api': ['packages/docker/docker-api'],
+  'full/calls': ['packages/cluster/host/src/calls', 'packages/cluster/views/src/calls', 'packages/linux/process'],
   'full/captures': ['packages/base/wire', 'packages/cluster/views'],
   'full/causes': ['packages/chaos/trials', 'packages/chaos/requests', 'packages/interfaces/reports'],
   'full/clients': ['packages/io/docker-socket', 'packages/docker/docker-api'],

@@ -49,7 +49,8 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
       name: each.reference,
       host: each.host,
       ...(choice.occupied.has(each) && { mustRun: true }),
-      ...(isServer(each, facts) && { isServer: true }),
+      ...(usesOf(each, survey.uses, facts).length > 0 && { isServer: true }),
+      ...routesOf(each, facts),
     })),
     outside: outside.filter((name) => stated.targets?.includes(name) ?? true).map((name) => ({ name, host: 'router' })),
     groups: groupsOf(steps, choice, ownHosts),
@@ -85,16 +86,25 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
 }
 
 /** The clients of a workload are not under test, and the members of one service are peers. */
-function isServer({ reference }: Resident, { steps, survey: { uses, inventory } }: ApplicationFacts): boolean {
+function usesOf<Use extends ApplicationFacts['survey']['uses'][number]>(
+  { reference }: Resident,
+  uses: readonly Use[],
+  { steps, survey: { inventory } }: ApplicationFacts,
+): Use[] {
   const generators = inventory.residents.filter((each) =>
     steps.some((step) => step.kind === 'command' && hostsWorkload(each, step)),
   );
-  return uses.some(
+  return uses.filter(
     ({ client, server }) =>
       server === reference
       && roleOf(client) !== roleOf(server)
       && !generators.some((each) => each.reference === client),
   );
+}
+
+function routesOf(resident: Resident, facts: ApplicationFacts): { readonly routes?: readonly string[] } {
+  const routes = new Set(usesOf(resident, facts.survey.routes, facts).map(({ request }) => request));
+  return routes.size === 0 ? {} : { routes: [...routes].sort() };
 }
 
 /** The containers and services that operations may stop. */

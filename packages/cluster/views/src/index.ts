@@ -90,3 +90,8 @@ export { TerminalLines } from './timeline/terminal-lines.js';
 export type { TerminalState } from './timeline/terminal-lines.js';
 export { type CauseRow, type ExplainedCheck, type ProvedCause, type Repeated, type Suspect, causeLines, causeRows,
   isNeededFault, jsonOfMechanism } from './proved-cause.js';
+export { type CallEdge, type CallRow, type CallSample, CallTable } from './calls/call-table.js';
+export { otlpOf } from './calls/otlp.js';
+export {
+  type RequestTimeline, Timelines, type WatchedTimeline, describeWait, namedTimelines, suspectedStarts, waitsOf,
+} from './calls/timelines.js';

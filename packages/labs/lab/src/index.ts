@@ -158,3 +158,4 @@ export { replayBeganMs } from './past/replay-times.js';
 export { recoveryOf } from './evaluate/evaluate-script.js';
 export { mustBeSameNode, otherNodeBehind, otherNodeOf } from './reexecute/other-node.js';
 export { unknownNodeInternals } from '@netreel/guests';
+export { watchCalls } from './reexecute/watch-calls.js';

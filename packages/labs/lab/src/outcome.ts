@@ -2,7 +2,7 @@
 
 import { writeDuration } from '@netreel/sim';
 import type { Anomaly, Doubt, Evidence } from '@netreel/checkers';
-import type { CaveatGroup, ExplainedCheck, FaultHits, Figures, StartFailure } from '@netreel/views';
+import type { CaveatGroup, ExplainedCheck, FaultHits, Figures, RequestTimeline, StartFailure } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 /** `unfinished`: not every step ended. The others are the keys of a scenario that ask for a check. */
@@ -57,6 +57,8 @@ export interface Outcome extends Figures {
   readonly computing?: 'measured';
   /** The command that finds the causes which the budget has left open. It is not stored. */
   readonly why?: string;
+  /** Of the slowest and the failed requests. They come with the causes, and are not stored. */
+  readonly timelines?: readonly RequestTimeline[];
   /** What real programs sent into a live lab; absent for nothing. */
   readonly realBytes?: number;
 }

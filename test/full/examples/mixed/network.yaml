@@ -17,6 +17,7 @@ steps:
   - { host1: iperf3 -s -1, background: true }
   - workload: { name: visitors, from: router, to: "http://host1/", arrivals: poisson, rate: 5/s, for: 1s }
   - fault: { delay: 10ms, for: 500ms }
+  - fault: { http: slow, by: 20ms, container: web, share: 50%, for: 500ms }
   - host2: iperf3 -c 192.168.65.11 -n 20K -l 10K
   - { host1: docker exec db redis-cli client kill type pubsub, resets: [news] }
   - host1: docker exec db redis-cli flushdb
@@ -25,5 +26,6 @@ measure:
   rate: { link: [host2, host1], take: rate, every: 500ms }
   window: { tcp: host2, take: cwnd }
   latency: { workload: visitors, take: p50 }
+  served: { calls: { from: router, to: web }, take: sent }
   usual: { link: [host2, host1], take: mean-queue }
   peak: { of: [queue, usual], take: ratio }

@@ -1,4 +1,4 @@
-// Finds the causes of a stored run's failed checks, without a budget.
+// Finds the causes of a stored run's failed checks, and what its requests waited for, without a budget.
 
 import { EXIT, UserError } from '@netreel/errors';
 import {
@@ -19,14 +19,20 @@ import { proveCausesFully } from '@netreel/trials';
 import { conclusionOf } from '@netreel/views';
 import type { RequestContext } from '../context.js';
 import { hasFailedCheck, keepCauses, withProof } from '../run/causes.js';
+import { withTimelines } from '../run/timelines.js';
 import { checksText } from './checks-text.js';
 import { isOfScenario } from './rechosen-plan.js';
 
 /** The outcome is not masked. */
 export function explainRun(context: RequestContext, reference: string, choice: JournalChoice): Promise<Outcome> {
-  return withRun(context.paths, choice, reference, context.notice, (journal, run) =>
-    explain(context, journal, run, choice),
-  );
+  return withRun(context.paths, choice, reference, context.notice, async (journal, run) => {
+    const outcome = await explain(context, journal, run, choice);
+    const manifest = await manifestOf(journal, run);
+    if (!isOfThisBuild(manifest) || outcome.workloads === undefined) return outcome;
+    const plan = await readInputs(journal, run);
+    const scenario = isOfScenario(plan) ? readStoredScenario(run, manifest.scenario, plan.lab) : undefined;
+    return withTimelines(journal, outcome, scenario);
+  });
 }
 
 async function explain(

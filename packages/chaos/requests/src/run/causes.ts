@@ -9,6 +9,12 @@ import { conclusionOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
 import type { RequestContext } from '../context.js';
 import type { RunRequest } from './request.js';
+import { failsInTime, withTimelines } from './timelines.js';
+
+/** A run is executed again for its timelines if it has taken less than this part of the budget. */
+const TIMELINES_SHARE = 3;
+
+const isHere = (paths: Paths, { run }: Outcome): boolean => existsSync(join(paths.runs, `${run}.reel`));
 
 export const hasFailedCheck = ({ checks }: Outcome): boolean => conclusionOf(checks).failed.length > 0;
 
@@ -32,6 +38,11 @@ export async function withRequestedCauses(
         : await proveCausesFully({ scenario }, text, failed);
     explained = withProof(outcome, proof);
     await keepCauses(paths, explained);
+    const isAffordable = choice === 'always' || outcome.wallMs < budget.cpuMs / TIMELINES_SHARE;
+    if (isAffordable && isHere(paths, outcome) && failsInTime(scenario, outcome)) {
+      const journal = fileJournal(paths.runs);
+      explained = await withTimelines(journal, explained, scenario).finally(() => journal.close());
+    }
   } catch (error) {
     notice(`the search for the cause broke off: ${(error as Error).message}`);
   }
@@ -48,7 +59,7 @@ export function withProof(outcome: Outcome, { explained, isCutShort }: Proof): O
 /** The console reads them from the run's summary. A run that lies elsewhere stays as it is. */
 export async function keepCauses(paths: Paths, { why: _why, ...outcome }: Outcome): Promise<void> {
   const isExplained = outcome.checks.some(({ cause }) => cause !== undefined);
-  if (!isExplained || !existsSync(join(paths.runs, `${outcome.run}.reel`))) return;
+  if (!isExplained || !isHere(paths, outcome)) return;
   const journal = fileJournal(paths.runs);
   await journal.finish(outcome.run, outcome as never).finally(() => journal.close());
 }

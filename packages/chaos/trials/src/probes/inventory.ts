@@ -82,7 +82,7 @@ export function inventoryOf(fold: LabFold): Inventory {
 }
 
 /** The name of a container in a fault. For a task it is its slot, which outlasts it. */
-export function referenceOf({ name, spec }: Container): string {
+export function referenceOf({ name, spec }: Pick<Container, 'name' | 'spec'>): string {
   return serviceNamesOf(spec.labels)[1] ?? name;
 }
 

@@ -1,10 +1,11 @@
 // What a run without faults shows about the span in which faults are to come: when the servers are up, and what runs.
 
-import { EMBEDDED_DNS, HostNode, type LiveNode } from '@netreel/host';
+import { CallWatch, EMBEDDED_DNS, HostNode, type LiveNode } from '@netreel/host';
 import { type HistoryRecord, MILLISECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import { type Inventory, inventoryOf, referenceOf } from './inventory.js';
 import type { Probe, ProbedLab } from './probe.js';
+import { type RouteUse, Routes } from './routes.js';
 import { type ServerUse, ServerUses, isConnecting } from './server-uses.js';
 
 export interface SurveyResult {
@@ -13,6 +14,7 @@ export interface SurveyResult {
   /** Those containers, by their names in a fault. */
   readonly servers: readonly string[];
   readonly uses: readonly ServerUse[];
+  readonly routes: readonly RouteUse[];
   /** The workloads whose own programs have written their store's files, and have reached no server. */
   readonly embedded: readonly string[];
   /** At the end of the span. */
@@ -22,9 +24,13 @@ export interface SurveyResult {
 const SAMPLE_EVERY_NS = 100 * MILLISECOND;
 
 export const surveyProbe = (
-  { fold, maker, results }: ProbedLab,
+  { fold, maker, world, results }: ProbedLab,
   span: readonly [SimTime, SimTime],
-): Probe<SurveyResult> => new Survey(span, fold, maker.nodes, results);
+): Probe<SurveyResult> => {
+  const routes = new Routes(span[0]);
+  CallWatch.add(maker, world.machines, [routes]);
+  return new Survey(span, fold, maker.nodes, results, routes);
+};
 
 class Survey {
   /** By id: the container's name in a fault. */
@@ -40,6 +46,7 @@ class Survey {
     private readonly fold: LabFold,
     private readonly nodes: ReadonlyMap<number, LiveNode>,
     private readonly results: ProbedLab['results'],
+    private readonly routes: Routes,
   ) {
     [this.readyAt] = span;
   }
@@ -65,6 +72,7 @@ class Survey {
       readyAt: this.readyAt,
       servers: [...this.ready.values()],
       uses: this.uses?.all() ?? [],
+      routes: this.routes.all(),
       embedded: this.results.flatMap(({ step, isEmbedded }) =>
         isEmbedded && step.kind === 'command' ? step.workload!.name : [],
       ),

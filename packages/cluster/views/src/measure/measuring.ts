@@ -66,6 +66,7 @@ export class Measuring {
 
   end(results: readonly StepResult[], endsAt: SimTime, mask: EndedRun['mask']): Measured {
     this.tap.end();
+    this.network.end(endsAt);
     const outputs = new Map(
       results.flatMap(({ step, stdout }) =>
         step.kind === 'command' && step.workload ? [[step.workload.name, stdout]] : [],

@@ -2,6 +2,7 @@
 
 import { SECOND } from '@netreel/sim';
 import type { Measure } from '@netreel/world';
+import { calls } from './calls.js';
 import { computed } from './computed.js';
 import { type MeterKind, exposureOf } from './meter.js';
 import { network, tcp } from './network.js';
@@ -17,7 +18,7 @@ const duration: MeterKind<object> = {
   }),
 };
 
-export const METERS = { workload, output, network, tcp, computed, duration };
+export const METERS = { workload, calls, output, network, tcp, computed, duration };
 
 export type SourceKind = keyof typeof METERS;
 

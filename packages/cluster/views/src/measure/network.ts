@@ -2,6 +2,8 @@
 // nodes as they run.
 
 import {
+  type CallSink,
+  CallWatch,
   type Metered,
   type NodeMaker,
   OverlayNode,
@@ -11,7 +13,7 @@ import {
   type TrafficQuantity,
   attachMeters,
 } from '@netreel/host';
-import { type LabSpec, SECOND, formatTime } from '@netreel/sim';
+import { type LabSpec, SECOND, type SimTime, formatTime } from '@netreel/sim';
 import type { World } from '@netreel/world';
 import { watchEnds, withEnds } from './ended-containers.js';
 import type { Meter, MeterKind, Missing, Reading, Span } from './meter.js';
@@ -65,7 +67,7 @@ export const tcp = {
   isTimeless: () => true,
 } satisfies MeterKind<TcpSource>;
 
-const NOT_WATCHED: Missing = { missing: 'the network of this run was not watched' };
+export const NOT_WATCHED: Missing = { missing: 'the network of this run was not watched' };
 /** With steady traffic, the grains at the ends of a span then change its sum by at most 2 %. */
 const GRAINS_MIN = 50;
 /** The grains at its ends only shift the span of a mean. */
@@ -75,17 +77,19 @@ export class NetworkTap {
   /** Set by `logWays`. */
   wayLog: WayLog | undefined = undefined;
   private readonly metered: Metered[] = [];
+  private readonly callSinks: CallSink[] = [];
+  private calls: CallWatch | undefined = undefined;
   private world: World | undefined = undefined;
   private maker: NodeMaker | undefined = undefined;
 
   /** Whether a measure still waits for `watch`. */
   get isNeeded(): boolean {
-    return this.metered.some(({ kind }) => kind !== 'ways') && this.world === undefined;
+    return (this.metered.some(({ kind }) => kind !== 'ways') || this.callSinks.length > 0) && this.world === undefined;
   }
 
   /** Whether a measure or the list of ways does. */
   get isWanted(): boolean {
-    return this.metered.length > 0 && this.world === undefined;
+    return this.metered.length + this.callSinks.length > 0 && this.world === undefined;
   }
 
   logWays(lab: LabSpec): void {
@@ -93,11 +97,21 @@ export class NetworkTap {
     this.metered.push({ kind: 'ways', sink: this.wayLog });
   }
 
+  watchCalls(sink: CallSink): void {
+    this.callSinks.push(sink);
+  }
+
+  /** Reports the calls that are still open. */
+  end(at: SimTime): void {
+    this.calls?.end(at);
+  }
+
   /** Must be called before the world's first window. */
   watch(maker: NodeMaker, world: World): void {
     if (!this.isWanted) return;
     this.world = world;
     this.maker = maker;
+    if (this.callSinks.length > 0) this.calls = CallWatch.add(maker, world.machines, this.callSinks);
     for (const [index, node] of maker.nodes) attachMeters(world.machines[index]!, node, this.metered);
     const { onReborn } = maker;
     maker.onReborn = (index, host) => {

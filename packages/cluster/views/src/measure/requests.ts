@@ -85,7 +85,7 @@ export class Requests {
   /** The time of sending, moved by the least latency. No answer can be expected outside it. */
   private readonly active: Span;
 
-  private constructor(
+  constructor(
     private readonly record: LoadRecord,
     private readonly target: string,
     rounds?: LoadRecord,

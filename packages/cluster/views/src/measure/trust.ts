@@ -86,7 +86,9 @@ export class TrustWatch {
 
   /** Whether a figure depends on the programs' speed. */
   get hasTimes(): boolean {
-    return this.latencyChecks.length > 0 || this.measures.some((measure) => !isMetered(measure));
+    return (
+      this.latencyChecks.length > 0 || this.measures.some((each) => !isMetered(each) || each.source.kind === 'calls')
+    );
   }
 
   end(findings: Findings): Trust {

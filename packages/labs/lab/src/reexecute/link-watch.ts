@@ -1,15 +1,16 @@
-// Re-executes a run with a meter on every link, since no history holds queues and drops.
+// Re-executes a run with a meter on every link and a watch on all calls, since no history holds those.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type NodeMaker, attachMeters } from '@netreel/host';
+import { CallWatch, type NodeMaker, attachMeters } from '@netreel/host';
 import type { SimTime } from '@netreel/sim';
-import { LinkLog, type LinkSamples } from '@netreel/views';
+import { CallTable, LinkLog, type LinkSamples } from '@netreel/views';
 import type { World } from '@netreel/world';
 import { runInputs } from './growing-plan.js';
 import type { ReplayPlan } from './recorded-inputs.js';
 import { Reexecution } from './reexecution.js';
 
 export class LinkWatch {
+  readonly calls = new CallTable();
   private readonly copy: Reexecution;
   private readonly log: LinkLog;
 
@@ -17,6 +18,7 @@ export class LinkWatch {
   constructor(private readonly plan: ReplayPlan) {
     this.copy = new Reexecution(plan);
     this.log = logLinks(this.copy.maker, this.copy.world);
+    CallWatch.add(this.copy.maker, this.copy.world.machines, [this.calls]);
   }
 
   /** They can be read while `advance` works. */

@@ -3,6 +3,7 @@
 import { STATISTIC_NAMES, type SourceOf, statisticNamed } from '@netreel/views';
 import type { z } from 'zod';
 import { didYouMean } from '../similar.js';
+import { duration } from '../values.js';
 import type { MeasureNames } from './names.js';
 
 type Shapes = Readonly<Record<string, z.ZodType>>;
@@ -62,4 +63,22 @@ export function figureOrStatisticOf(figures: readonly string[], given: Taking, n
   const all = [...STATISTIC_NAMES, ...figures];
   const problem = take === '' ? 'take is missing' : `${JSON.stringify(take)} is no figure of this measure`;
   throw names.mistake(['take'], `${problem}; expected one such as ${all.join(', ')}${take && didYouMean(take, all)}`);
+}
+
+export const REQUEST_PARAMETERS = {
+  within: duration.describe('With workload or calls: the share of requests that are answered within this time'),
+};
+
+/** The value of `take` for requests, with its unit. `within` implies it. */
+export function takeOfRequests(
+  units: Readonly<Record<string, string>>,
+  given: Taking & { readonly within?: number | undefined },
+  names: MeasureNames,
+): { readonly take: string; readonly unit: string } {
+  const hasLimit = given.within !== undefined;
+  const isImplied = hasLimit && given.take === undefined;
+  const take = isImplied ? 'availability' : figureOrStatisticOf(Object.keys(units), given, names);
+  if (hasLimit && take !== 'availability')
+    throw names.mistake(['take'], 'within gives a share of the requests; remove take');
+  return { take, unit: units[take] ?? 's' };
 }

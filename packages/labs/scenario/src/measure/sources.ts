@@ -4,11 +4,20 @@ import { METERS, type SourceOf, readUnit } from '@netreel/views';
 import type { CommandStep } from '@netreel/world';
 import type { z } from 'zod';
 import { place } from '../workloads/request-shape.js';
-import { duration, text, textMatch, word } from '../values.js';
+import { text, textMatch, word } from '../values.js';
+import { CALLS_SOURCE } from './calls.js';
 import { COMPUTED_SOURCE } from './computed.js';
 import type { MeasureNames } from './names.js';
 import { NETWORK_SOURCES } from './network.js';
-import { type ReadSource, type SourceRow, type Taking, figureOrStatisticOf, row } from './source-row.js';
+import {
+  type ReadSource,
+  type SourceRow,
+  type Taking,
+  REQUEST_PARAMETERS,
+  figureOrStatisticOf,
+  row,
+  takeOfRequests,
+} from './source-row.js';
 
 /** `^` and `$` match at every line. */
 const pattern = textMatch
@@ -38,7 +47,7 @@ export const SOURCES: ReadonlyMap<string, SourceRow> = new Map(
       value: word.describe('Measures the requests of this workload'),
       parameters: {
         operation: word.describe('With workload: only this operation, such as write'),
-        within: duration.describe('With workload: the share of requests that are answered within this time'),
+        ...REQUEST_PARAMETERS,
       },
       read(workload, given, names) {
         const { name, indexes } = names.find('workload', workload, ['workload']);
@@ -49,16 +58,12 @@ export const SOURCES: ReadonlyMap<string, SourceRow> = new Map(
         if (operation !== undefined && check === undefined) {
           throw names.mistake(['operation'], `the workload ${name} has no operations`);
         }
-        const { units } = METERS.workload;
-        const implied = within !== undefined && given.take === undefined;
-        const take = implied ? 'availability' : figureOrStatisticOf(Object.keys(units), given, names);
-        if (within !== undefined && take !== 'availability') {
-          throw names.mistake(['take'], 'within gives a share of the requests; remove take');
-        }
+        const { take, unit } = takeOfRequests(METERS.workload.units, given, names);
         const source = { kind: 'workload', workload: name, operation, take } as const;
-        return { source: within === undefined ? source : { ...source, withinNs: within }, unit: units[take] ?? 's' };
+        return { source: within === undefined ? source : { ...source, withinNs: within }, unit };
       },
     }),
+    calls: CALLS_SOURCE,
     step: row({
       value: word.describe('Reads the output of the steps with this title, saved name or number'),
       parameters: OUTPUT_PARAMETERS,
