@@ -78,6 +78,12 @@ it('docs/experiments/README.md leads from a question to a table', async () => {
   await expectTranscript('docs/experiments/README.md');
 });
 
+itInRelease('docs/experiments/README.md leads from a bad p99 to its cause', async () => {
+  writeFileSync(join(folder, 'prices.yaml'), blocksOf('docs/experiments/README.md', 'yaml').at(-1)!);
+  const printed = await type('! netreel run prices.yaml --cause always --html prices.html');
+  expectShown(printed, `…\n${blocksOf('docs/experiments/README.md', 'text').at(-1)!}`);
+});
+
 it.each([
   ['docs/labs/scenarios.md', 'page.yaml'],
   ['docs/experiments/capacity.md', 'shop.yaml'],

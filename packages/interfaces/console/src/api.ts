@@ -6,6 +6,9 @@ import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange,
 import type { Anomaly } from '@netreel/checkers';
 import type { StoryEffect } from '@netreel/sim';
 import type {
+  CallEdge,
+  CallRow,
+  CallSample,
   ExplainedCheck,
   Figures,
   LinkLoads,
@@ -15,6 +18,7 @@ import type {
   Packet,
   Station,
   Topology,
+  WatchedTimeline,
 } from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
@@ -137,6 +141,12 @@ export interface Flows {
   readonly trouble: string;
 }
 
+export interface Calls {
+  /** Null while the re-execution has not come so far. */
+  readonly edges: readonly CallEdge[] | null;
+  readonly trouble: string;
+}
+
 export interface Links {
   /** Null until the run is re-executed so far, or for the reason in `trouble`. */
   readonly loads: LinkLoads | null;
@@ -222,6 +232,11 @@ export interface RunSnapshot {
   /** The report has no traffic after this moment. */
   readonly trafficUntil: number;
   readonly linkSamples?: LinkSamples | undefined;
+  readonly calls?: {
+    readonly rows: readonly CallRow[];
+    readonly samples: readonly CallSample[];
+    readonly timelines: readonly WatchedTimeline[];
+  };
 }
 
 export interface ReportData {

@@ -1,17 +1,18 @@
-// Inside the packet thread: answers questions about links at once, while it re-executes the run up to their moment.
+// Inside the packet thread: answers questions about links and calls, while it re-executes the run up to them.
 
 import { once } from 'node:events';
 import type { MessagePort } from 'node:worker_threads';
 import { GrowingPlan, type LabState, LinkWatch, queryControl, readReplayPlan } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { linkLoadsIn } from '@netreel/views';
-import type { Links } from './api.js';
+import type { Calls, Links } from './api.js';
 
 export interface LinkQuestion {
   readonly from: number;
   readonly to: number;
   /** The answer may be about a span that lies so much earlier. */
   readonly lagMaxNs: number;
+  readonly wantsCalls: boolean;
 }
 
 /** `lab`: the one that still records the run. */
@@ -19,12 +20,14 @@ export async function answerLinks(port: MessagePort, journal: Journal, run: stri
   const growing = lab && (await GrowingPlan.open(journal, run));
   const watch = new LinkWatch(growing?.plan ?? (await readReplayPlan(journal, run)));
   let wanted = 0;
-  port.on('message', ({ from, to, lagMaxNs }: LinkQuestion) => {
+  port.on('message', ({ from, to, lagMaxNs, wantsCalls }: LinkQuestion) => {
     wanted = to;
     const { samples } = watch;
     const lagNs = Math.max(0, Math.min(lagMaxNs, to - samples.knownUntil));
     const loads = linkLoadsIn(samples, from - lagNs, to - lagNs) ?? null;
-    port.postMessage({ loads, trouble: '' } satisfies Links);
+    const isKnown = wantsCalls && to - lagNs <= samples.knownUntil;
+    const edges = isKnown ? watch.calls.edgesIn({ from: from - lagNs, until: to - lagNs }) : null;
+    port.postMessage({ loads, edges, trouble: '' } satisfies Links & Calls);
   });
   for (;;) {
     await once(port, 'message');

@@ -1,8 +1,8 @@
-// The loads of a run's links, from a thread that re-executes it.
+// The loads of a run's links and its calls, from a thread that re-executes it.
 
 import type { Worker } from 'node:worker_threads';
 import type { LabState } from '@netreel/lab';
-import type { Links } from './api.js';
+import type { Calls, Links } from './api.js';
 import type { LinkQuestion } from './link-answers.js';
 import type { RunPlace } from './packet-thread.js';
 import { packetThread } from './packets.js';
@@ -10,7 +10,7 @@ import { packetThread } from './packets.js';
 export class LinkSource {
   private readonly thread: Worker;
   /** The thread answers in the order of the questions. */
-  private readonly waiting: ((answer: Links) => void)[] = [];
+  private readonly waiting: ((answer: Links & Calls) => void)[] = [];
   private trouble = '';
 
   constructor(
@@ -18,17 +18,17 @@ export class LinkSource {
     readonly lab: LabState | undefined,
   ) {
     this.thread = packetThread({ ...place, links: { lab } })
-      .on('message', (answer: Links) => this.waiting.shift()!(answer))
+      .on('message', (answer: Links & Calls) => this.waiting.shift()!(answer))
       .on('error', ({ message }: Error) => {
         this.trouble = message;
       })
       .on('exit', () => {
-        for (const resolve of this.waiting.splice(0)) resolve({ loads: null, trouble: this.trouble });
+        for (const resolve of this.waiting.splice(0)) resolve({ loads: null, edges: null, trouble: this.trouble });
       });
   }
 
-  async ask(question: LinkQuestion): Promise<Links> {
-    if (this.trouble !== '') return { loads: null, trouble: this.trouble };
+  async ask(question: LinkQuestion): Promise<Links & Calls> {
+    if (this.trouble !== '') return { loads: null, edges: null, trouble: this.trouble };
     this.thread.postMessage(question);
     return new Promise((resolve) => this.waiting.push(resolve));
   }

@@ -111,6 +111,15 @@ export const RUN_ROUTES: readonly Route[] = [
   },
   {
     method: 'GET',
+    path: '/api/runs/RUN/calls',
+    about:
+      'Who called whom, by the calls that ended in the span. Ask again while `edges` is null and `trouble` is empty.',
+    takes: SPAN,
+    returns: '`{ edges: [{ from, to, callsPerSecond, failedShare, p99Seconds }], trouble }`; each end has a `name`',
+    answer: ofRun((run, { parameters }) => run.calls(...spanOf(run, parameters))),
+  },
+  {
+    method: 'GET',
     path: '/api/runs/RUN/packets',
     about:
       'Packets with their hops. The past is re-executed for them: ask again while `knownUntil` is before '

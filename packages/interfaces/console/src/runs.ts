@@ -23,7 +23,7 @@ import type { Journal } from '@netreel/runtime';
 import { outputMask } from '@netreel/share';
 import { conclusionOf, linkMaps, sitePlaceOf, topologyOf } from '@netreel/views';
 import { type LabClock, RunFeed } from './feed.js';
-import type { Links, ReachMatrix, RunHead, RunList } from './api.js';
+import type { Calls, Links, ReachMatrix, RunHead, RunList } from './api.js';
 import { Crossings } from './crossings.js';
 import { LinkSource } from './link-source.js';
 import { LivePackets, PACKET_LAG_NS } from './live-packets.js';
@@ -114,15 +114,26 @@ export class ServedRun {
 
   /** What the links carried in a span. */
   async links(from: number, to: number): Promise<Links> {
-    const { end, isLive } = this.feed;
     if (this.head.topology === undefined) return { loads: { from, to, links: [] }, trouble: '' };
+    const { loads, trouble } = await this.metered(from, to, false);
+    return { loads, trouble };
+  }
+
+  /** The calls between services that have ended in a span. */
+  async calls(from: number, to: number): Promise<Calls> {
+    const { edges, trouble } = await this.metered(from, to, true);
+    return { edges, trouble };
+  }
+
+  private metered(from: number, to: number, wantsCalls: boolean): Promise<Links & Calls> {
+    const { end, isLive } = this.feed;
     if (this.linkSource?.lab !== undefined && !isLive) {
       this.linkSource.close();
       this.linkSource = undefined;
     }
     this.linkSource ??= new LinkSource(this.place, this.liveLab());
     const lagMaxNs = isLive && to > end - PACKET_LAG_NS ? PACKET_LAG_NS : 0;
-    return this.linkSource.ask({ from, to: Math.min(to, end), lagMaxNs });
+    return this.linkSource.ask({ from, to: Math.min(to, end), lagMaxNs, wantsCalls });
   }
 
   /** Who reaches whom at a moment. The work ends when `signal` is aborted. */

@@ -20,6 +20,8 @@ export interface EmbeddedConsole {
   readonly scripts: string;
   /** Those of the first run, as its history has them. */
   readonly faults: readonly FaultSpan[];
+  /** By run, and masked. */
+  readonly calls: ReadonlyMap<string, RunSnapshot['calls']>;
 }
 
 interface EmbedOptions {
@@ -51,10 +53,12 @@ export async function embeddedConsole(
     },
   );
   const file = (name: string): string => readFileSync(join(paths.root, 'dist', 'console', name), 'utf8');
-  const data = gzipSync(JSON.stringify(mask({ runs: snapshots, searches }))).toString('base64');
+  const masked = mask({ runs: snapshots, searches });
+  const data = gzipSync(JSON.stringify(masked)).toString('base64');
   return {
     theme: THEME,
     faults: snapshots[0]?.growth.faults ?? [],
+    calls: new Map(masked.runs.map(({ calls }, place) => [snapshots[place]!.head.run, calls])),
     scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>`,
   };
 }

@@ -1,17 +1,17 @@
-// The traffic and the loads of links that a report shows. No history holds them, so they are gathered while the run
-// is recorded, or else while it is executed again.
+// The traffic, the calls and the loads of links that a report shows. No history holds them, so they are gathered while
+// the run is recorded, or else while it is executed again.
 
 import { UserError } from '@netreel/errors';
 import { type PacketWatch, Reexecution, followPackets, logLinks, readReplayPlan } from '@netreel/lab';
-import type { NodeMaker } from '@netreel/host';
+import { CallWatch, type NodeMaker } from '@netreel/host';
 import type { Journal } from '@netreel/runtime';
 import type { Commit, SimTime } from '@netreel/sim';
-import { type LinkLog, topologyOf } from '@netreel/views';
+import { CallTable, type LinkLog, Timelines, suspectedStarts, topologyOf } from '@netreel/views';
 import type { Growth, RunSnapshot } from './api.js';
 import { flowsBetween } from './flows.js';
 import { LONGEST_WAY_NS, PACKETS_MAX, STRETCH_NS } from './trace-packets.js';
 
-export type RunTraffic = Pick<RunSnapshot, 'traffic' | 'trafficUntil' | 'linkSamples'>;
+export type RunTraffic = Pick<RunSnapshot, 'traffic' | 'trafficUntil' | 'linkSamples' | 'calls'>;
 type World = Reexecution['world'];
 
 export const NO_TRAFFIC: RunTraffic = { traffic: [], trafficUntil: 0 };
@@ -29,18 +29,18 @@ export class TrafficWatch {
   private packets: PacketWatch | undefined = undefined;
   private links: LinkLog | undefined = undefined;
   private readonly traffic: RunSnapshot['traffic'][number][] = [];
+  private readonly table = new CallTable();
+  private calls: CallWatch | undefined = undefined;
   private trafficUntil = 0;
   private packetCount = 0;
   private stretchEnd = STRETCH_NS;
   private sampledRecords = 0;
 
-  /** Whether the rest of the run adds anything. */
-  get isOpen(): boolean {
-    return this.packets !== undefined || this.links !== undefined;
-  }
+  constructor(private readonly timelines = new Timelines()) {}
 
   readonly began = (maker: NodeMaker, world: World): void => {
     this.world = world;
+    this.calls = CallWatch.add(maker, world.machines, [this.table, this.timelines]);
     this.packets = followPackets(maker, world, 0);
     if (topologyOf(world.lab) !== undefined) this.links = logLinks(maker, world);
   };
@@ -66,8 +66,10 @@ export class TrafficWatch {
     if (this.world === undefined) return undefined;
     if (this.packets !== undefined) this.countUntil(this.packets, Number.MAX_SAFE_INTEGER);
     this.links?.settle(at);
-    const { traffic, trafficUntil, links } = this;
-    return { traffic, trafficUntil, ...(links && { linkSamples: links.samples }) };
+    this.calls!.end(at);
+    const { traffic, trafficUntil, links, table, timelines } = this;
+    const calls = { rows: table.rows(), samples: table.samples(at), timelines: timelines.all() };
+    return { traffic, trafficUntil, calls, ...(links && { linkSamples: links.samples }) };
   }
 
   private countUntil({ teller }: PacketWatch, until: SimTime): void {
@@ -83,17 +85,17 @@ export class TrafficWatch {
 /** For a run that was not watched. Nothing, if it is too long or cannot be re-executed here: the page then says so. */
 export async function reexecutedTraffic(
   journal: Journal,
-  { run, topology }: RunSnapshot['head'],
+  { run, topology, checks }: RunSnapshot['head'],
   { records, end }: Growth,
 ): Promise<RunTraffic> {
   if (records > (topology === undefined ? TRACED_RECORDS_MAX : METERED_RECORDS_MAX)) return NO_TRAFFIC;
-  const watch = new TrafficWatch();
+  const watch = new TrafficWatch(new Timelines(suspectedStarts(checks)));
   let copy: Reexecution | undefined;
   try {
     copy = new Reexecution(await readReplayPlan(journal, run), { sink: watch.committed });
     watch.began(copy.maker, copy.world);
-    for (let until = STRETCH_NS; watch.isOpen && copy.runUntil(until); until += STRETCH_NS);
-    if (watch.isOpen && end > copy.world.until) copy.runBeyond(end - copy.world.until);
+    for (let until = STRETCH_NS; copy.runUntil(until); until += STRETCH_NS);
+    if (end > copy.world.until) copy.runBeyond(end - copy.world.until);
     return watch.end(end)!;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

@@ -4,16 +4,18 @@ import type { Outcome } from '@netreel/lab';
 import { counted, visible } from '@netreel/text';
 import { type ExplainedCheck, causeLines, causeRows, conclusionOf } from '@netreel/views';
 import { escaped } from './markup.js';
+import { waitLines } from './waits.js';
 
 /** Checks with one cause share its lines. Empty if nothing is known. */
-export function explanationLines({ checks, why }: Pick<Outcome, 'checks' | 'why'>): string[] {
+export function explanationLines(outcome: Pick<Outcome, 'run' | 'checks' | 'why' | 'timelines'>): string[] {
+  const { run, checks, timelines } = outcome;
   const groups = Map.groupBy(conclusionOf(checks).failed, (check) => causeLines(check).join('\n'));
   groups.delete('');
   const lines = [...groups.values()].flatMap(([first, ...others]) => [
     `✗ ${visible(first!.name)}${others.length === 0 ? '' : `, and ${counted(others.length, 'other check')}`}`,
     ...indentedCause(first!),
   ]);
-  return [...lines, ...whyLines({ why })];
+  return [...lines, ...waitLines(run, timelines), ...whyLines(outcome)];
 }
 
 export const indentedCause = (check: ExplainedCheck): string[] =>

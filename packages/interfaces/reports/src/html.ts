@@ -6,10 +6,12 @@ import { type HistorySummary, type SearchRecord, describeUndecidedRuns } from '@
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, stateOf } from '@netreel/views';
+import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, namedTimelines,
+  stateOf } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
 import { type PlottedResult, type ReplayedRun, outputOf } from '@netreel/requests';
+import { callSection } from './call-section.js';
 import { caveatSection } from './caveats.js';
 import { causeList } from './causes.js';
 import { faultHitSection } from './fault-hits.js';
@@ -24,6 +26,7 @@ import { type ShownFault, shownFaults } from './shown-faults.js';
 import { type JudgedStep, STATE_CLASSES, stepJudge } from './step-classes.js';
 import { complaintsBeside, headline } from './step-text.js';
 import { timelineSvg } from './timeline-svg.js';
+import { waterfallSection } from './waits.js';
 
 export interface ReportedRun {
   readonly name: string;
@@ -52,6 +55,8 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
   const embedded = await embeddedConsole(paths, [outcome.run],
     { watch, mask: (data) => maskedConsole(data, redaction) });
   const faults = shownFaults(results, embedded.faults, checks);
+  const calls = embedded.calls.get(outcome.run);
+  const timelines = outcome.timelines ?? namedTimelines(calls?.timelines ?? [], results.map(({ step }) => step));
   const listed = (heading: string, some: readonly CheckOutcome[]): string => checkSection(heading, some, faults);
   return reportPage({ kind: 'run', name, verdict: verdicts[state], state: STATE_CLASSES[state],
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
@@ -59,6 +64,7 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
 ${listed('What failed', failed)}${whySection(outcome)}${listed('What is undecided', undecided)}
 ${evidenceSection(outcome)}${faultHitSection(outcome.faults)}${caveatSection(outcome.caveats)}
 ${await plotSections({ ...report, faults })}
+${callSection(calls?.rows)}${waterfallSection('What requests waited for', outcome.run, timelines)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs, faults, judge)}</div>
 ${KEY}
@@ -102,13 +108,17 @@ export async function searchReport(paths: Paths, search: SearchRecord, redaction
     undecided: group, ...(group.anomaly && { anomaly: group.anomaly }) }));
   const embedded = await embeddedConsole(paths, recorded,
     { searches: [search], mask: (data) => maskedConsole(data, redaction) });
+  const waterfalls = findings.map(({ check, recordedRun = '' }) => {
+    const wrong = embedded.calls.get(recordedRun)?.timelines.filter(({ reason }) => reason !== 'slow') ?? [];
+    return waterfallSection(`What went wrong for ${check}`, recordedRun, namedTimelines(wrong.slice(0, 1), []));
+  });
   return reportPage({ kind: 'search', name,
     state: findings.length > 0 || undecided ? 'failed' : 'held',
     verdict: findings.length > 0 ? counted(findings.length, 'finding')
       : undecided ? '? No finding, but undecided runs' : `No run failed${playedRemark(tried?.history)}`,
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
   `${historySection(tried?.history)}${plots.join('')}${caveatSection(caveats)}${propertySection(properties)}
-<div id="console"></div><noscript><h2>Findings</h2>${
+<div id="console"></div>${waterfalls.join('')}<noscript><h2>Findings</h2>${
     plain.join('')}${checkSection('What is undecided', doubts)}</noscript>`,
   embedded.scripts);
 }

@@ -19,3 +19,4 @@ export { searchConclusion, searchJson, searchReports } from './search-reports.js
 export { complaintsBeside, headline } from './step-text.js';
 export { STYLE } from './style.js';
 export { columns, sizeText } from './table.js';
+export { waitLines } from './waits.js';

@@ -30,6 +30,21 @@ svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
 svg rect.needed { fill: var(--bad); stroke: var(--bad); stroke-width: 2; }
 .cause { display: grid; grid-template-columns: max-content 1fr; gap: 2px 14px; margin: 10px 0; }
 .cause dt { font-weight: 600; } .cause dd { margin: 0; overflow-wrap: anywhere; }
+.waterfall { background: var(--panel); border: 1px solid var(--line); border-radius: 8px; padding: 10px 14px;
+  margin-bottom: 10px; overflow-wrap: anywhere; }
+.waterfall summary { cursor: pointer; font-weight: 600; } .waterfall[open] summary { margin-bottom: 8px; }
+.waterfall div { display: grid; grid-template-columns: minmax(120px, 34%) 1fr 5.5em; gap: 10px; align-items: center;
+  font-size: 13px; padding: 2px 0; }
+.waterfall b { position: relative; height: 14px; } .waterfall em { font-style: normal; text-align: right; }
+.waterfall b i { position: absolute; inset-block: 0; min-width: 1px; }
+.waterfall p { margin: 10px 0 2px; color: var(--muted); font-size: 13px; }
+.waterfall ul { list-style: none; margin: 0; padding: 0; columns: 320px; font-size: 13px; }
+.waterfall li i { display: inline-block; width: 10px; height: 10px; margin-right: 6px; }
+.waterfall .call { background: var(--line); } .waterfall .service { background: #0072b2; }
+.waterfall .timer { background: #56b4e9; } .waterfall .wire { background: #009e73; }
+.waterfall .queue { background: #e69f00; } .waterfall .pool { background: #f0e442; }
+.waterfall .handshake { background: #cc79a7; } .waterfall .retransmission { background: #d55e00; }
+.waterfall .name { background: #888; }
 .key .fault { background: var(--warn); }
 .failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
   margin-bottom: 12px; overflow-wrap: anywhere; }

@@ -18,6 +18,7 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--pcapng <file>', 'a packet capture of the underlay, for Wireshark')
     .option('--json <file>', 'one JSON object per record')
     .option('--perfetto <file>', 'a trace for ui.perfetto.dev and chrome://tracing')
+    .option('--otlp <file>', 'the calls between services as OpenTelemetry spans, in the JSON of OTLP')
     .option('--scenario <file>', 'a scenario that repeats the run, with its checks')
     .option('--elle <file>', 'the history of a workload with operations, as JSON for elle-cli')
     .option('--workload <name>', 'with --elle: which workload, if the run has several')

@@ -78,6 +78,8 @@ export interface Fault {
   readonly slice?: number;
   /** Hold back what container receives by TCP for this long, so that one read returns all of it. */
   readonly join?: Duration;
+  /** Break the HTTP/1.1 requests to container: hang, slow, lose-answer, or a status such as 503. */
+  readonly http?: 'hang' | 'slow' | 'lose-answer' | number;
   /** Let the programs of these containers or services wait before each millisecond of work. */
   readonly slow?: Names;
   /** Take the processor from single threads of these real containers now and then, while the others run. */
@@ -142,6 +144,10 @@ export interface Fault {
   readonly values?: 'rtt-s' | 'rtt-ms' | 'rtt-us' | 'loss' | 'loss-percent' | 'success' | 'success-percent';
   /** With strobe: time from one jump to the next (default: 100ms). */
   readonly period?: Duration;
+  /** With http: only these requests, such as GET /prices/*. */
+  readonly request?: string;
+  /** With http: the share of the requests that fail (default: 100%). */
+  readonly share?: Share;
   /**
    * With bitflip or truncate: a file, a folder or a pattern, of which one random file is hit (default: the
    * files that the container has written to its volumes and bind mounts).
@@ -181,7 +187,7 @@ export interface Fault {
   readonly 'trim-all'?: boolean;
   /**
    * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s)
-   * or outside: slow (2s); with stall, the longest (50ms).
+   * or slow of http and outside (2s); with stall, the longest (50ms).
    */
   readonly by?: Duration;
   /**
@@ -244,7 +250,7 @@ export interface Fault {
   readonly 'smaller-than'?: number;
   /**
    * Apply at the veths of these containers instead of the underlay; with dns, the clients; with cut, slice,
-   * join, disk or after-file-calls, the affected containers.
+   * join, http, disk or after-file-calls, the affected containers.
    */
   readonly container?: Names;
   /** With container or isolate: in, out or both (the default). */

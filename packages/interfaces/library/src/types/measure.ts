@@ -41,8 +41,17 @@ export interface MeasureOptions {
   readonly workload?: string;
   /** With workload: only this operation, such as write. */
   readonly operation?: string;
-  /** With workload: the share of requests that are answered within this time. */
+  /** With workload or calls: the share of requests that are answered within this time. */
   readonly within?: Duration;
+  /** Measures the calls between services, such as { from: api, to: pricing }. */
+  readonly calls?: {
+    /** The host, container or service that calls (default: all). */
+    readonly from?: string;
+    /** The one that is called (default: all). */
+    readonly to?: string;
+    /** Only these, such as GET /prices/*, HGET or SELECT * FROM orders*. */
+    readonly request?: string;
+  };
   /** Reads the output of the steps with this title, saved name or number. */
   readonly step?: string | number;
   /** With step or log: a /regular expression/ whose first group is the number. */
@@ -67,8 +76,9 @@ export interface MeasureOptions {
   readonly of?: readonly (string | number)[];
   /**
    * The figure, such as p50 or mean; of workload: rate, sent, attempts, answered, failures, availability,
-   * longest-gap; of network: bytes, packets, rate, drops, queue, mean-queue; of tcp: cwnd, ssthresh, rtt,
-   * retransmissions, pacing-rate, delivery-rate.
+   * longest-gap; of calls: rate, sent, answered, failures, availability, longest-gap; of network: bytes,
+   * packets, rate, drops, queue, mean-queue; of tcp: cwnd, ssthresh, rtt, retransmissions, pacing-rate,
+   * delivery-rate.
    */
   readonly take?: string;
   /** Stands for the name on axes, and in headings and legends. */

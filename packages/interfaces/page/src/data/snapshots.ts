@@ -1,13 +1,29 @@
 // The backend of a report: answers from the snapshots in the file.
 
-import type { Density, EventLines, Flow, Flows, Links, ReportData, RunList, RunSnapshot } from '@netreel/console';
+import type {
+  Calls,
+  Density,
+  EventLines,
+  Flow,
+  Flows,
+  Links,
+  ReportData,
+  RunList,
+  RunSnapshot,
+} from '@netreel/console';
 import { conclusionOf, factDifferences, linkLoadsIn, mapFacts, verdictOfChecks } from '@netreel/views/browser';
 import type { Backend, Query } from './backend.js';
 import { placeAfter } from './host-history.js';
 import { RunHistory } from './run-history.js';
 import { t } from '../words/words.js';
 
-const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => object>> = { density, events, flows, links };
+const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => object>> = {
+  calls,
+  density,
+  events,
+  flows,
+  links,
+};
 
 export function snapshotBackend({ runs, searches }: ReportData): Backend {
   const named = (run: string): RunSnapshot => runs.find(({ head }) => head.run === run)!;
@@ -97,6 +113,13 @@ function flows({ traffic, trafficUntil }: RunSnapshot, { from, to }: Query): Flo
     knownUntil: trafficUntil,
     trouble: Number(to) > trafficUntil ? t('notInReport') : '',
   };
+}
+
+/** A report has whole intervals, so this is the last that has ended. */
+function calls(run: RunSnapshot, { to }: Query): Calls {
+  if (run.calls === undefined) return { edges: null, trouble: t('notInReport') };
+  const sample = run.calls.samples.find(({ from, until }) => until <= Number(to) && Number(to) - until < until - from);
+  return { edges: sample?.edges ?? [], trouble: '' };
 }
 
 function links({ linkSamples }: RunSnapshot, { from, to }: Query): Links {

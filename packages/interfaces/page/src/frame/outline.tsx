@@ -8,6 +8,7 @@ import { allOccupants } from '../data/occupants.js';
 import { serviceOf } from '../data/run-history.js';
 import { hosts, run, search, selected, showsInner } from '../view/state.js';
 import { t } from '../words/words.js';
+import { CallList } from './call-list.js';
 import { walk } from './keys.js';
 
 /** With more hosts only the selected one shows its containers. */
@@ -63,6 +64,7 @@ export function Outline() {
         />{' '}
         {t('inner')}
       </label>
+      <CallList />
     </nav>
   );
 }

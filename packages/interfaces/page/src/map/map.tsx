@@ -6,6 +6,8 @@ import { backend } from '../data/backend.js';
 import { isCutting, partition, sides } from '../inspector/command.js';
 import { changedPlaces } from '../inspector/comparison.js';
 import { type Colours, type View, ZOOM_KEYS, begin, coloursOf } from './drawing.js';
+import { calls, showsCalls } from '../view/calls.js';
+import { drawCalls } from './draw-calls.js';
 import { type Picture, drawHosts } from './draw-hosts.js';
 import { activeFaults, faultsByHost, lossText } from '../view/faults.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
@@ -112,7 +114,7 @@ class DrawnMap {
         untracked(() => this.drawStill());
       }),
       effect(() => {
-        for (const each of [flows, selected, tracedWays]) void each.value;
+        for (const each of [flows, selected, tracedWays, calls, showsCalls]) void each.value;
         untracked(() => this.setTraffic());
       }),
       effect(() => {
@@ -158,7 +160,8 @@ class DrawnMap {
 
   private setTraffic(): void {
     if (this.layout === undefined) return;
-    this.traffic.set(tracedWays.value === undefined ? flows.value : [], this.layout, lossText, selected.value?.node);
+    const showsFlows = tracedWays.value === undefined && !showsCalls.value;
+    this.traffic.set(showsFlows ? flows.value : [], this.layout, lossText, selected.value?.node);
     this.traffic.setWays(tracedWays.value ?? [], this.layout);
     if (!this.isAnimated) this.drawAir();
   }
@@ -191,6 +194,8 @@ class DrawnMap {
 
   private drawAir(nowMs = 0): void {
     this.traffic.draw(this.air, this.view, this.colours, nowMs, this.isAnimated);
+    const { edges } = calls.peek();
+    if (edges !== null && this.layout !== undefined) drawCalls(this.air, edges, this.layout, this.colours);
     if (this.stroke === undefined) return;
     this.air.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     this.air.strokeStyle = this.colours.bad;

@@ -25,6 +25,7 @@ export interface ExportForms {
   readonly pcapng?: string;
   readonly json?: string;
   readonly perfetto?: string;
+  readonly otlp?: string;
   readonly scenario?: string;
   readonly elle?: string;
 }
@@ -41,9 +42,9 @@ export interface ExportChoice extends SecretOptions {
   readonly withoutPayload?: boolean;
 }
 
-const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'scenario', 'elle'] as const;
+const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'otlp', 'scenario', 'elle'] as const;
 /** These serve their purpose when they are masked. */
-const VIEWS: ReadonlySet<keyof ExportForms> = new Set(['json', 'perfetto', 'elle']);
+const VIEWS: ReadonlySet<keyof ExportForms> = new Set(['json', 'perfetto', 'otlp', 'elle']);
 
 export async function exportCommand(context: CommandContext, reference: string,
   options: JournalChoice & ExportForms & ExportChoice): Promise<void> {
@@ -55,16 +56,7 @@ export async function exportCommand(context: CommandContext, reference: string,
   if (existsSync(file)) throw new UserError(EXIT.wrong, `${file} already exists`);
   mustBeWritable(file);
   const { withSecrets = false, withoutSecrets = false, withoutPayload: lacksPayload = false } = options;
-  if ((lacksPayload || withoutSecrets) && options.device !== undefined) {
-    throw new UserError(EXIT.wrong,
-      `--without-${lacksPayload ? 'payload' : 'secrets'} applies only to the underlay; omit --device`);
-  }
-  if (form === 'scenario' && (lacksPayload || options.from !== undefined)) {
-    throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
-  }
-  if (form === 'elle' ? lacksPayload || (options.from ?? options.to) !== undefined : options.workload !== undefined) {
-    throw new UserError(EXIT.wrong, '--workload belongs to --elle, which writes a whole history');
-  }
+  refuseConflicts(form, options);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const lab = await labOf(journal, run);
     const span = spanOf(options, lab);
@@ -102,18 +94,40 @@ export async function exportCommand(context: CommandContext, reference: string,
         context.notice(`to check it: elle-cli ${words} ${file}`);
         break;
       }
+      case 'otlp': {
+        const { otlpText } = await import('./export-otlp.js');
+        writeUserFile(file, await otlpText(journal, run, lab, span, redaction), { mode: 0o600 });
+        break;
+      }
       case 'perfetto':
         await writeChunks(file, perfettoTrace((await openRun(context.paths, journal, run)).lab, journal, run, span,
           await payloadNotice(context, journal, run), redaction));
         break;
     }
     if (secrets !== undefined) {
-      const omitted = form === 'perfetto' || form === 'elle' ? '' : ', and omitted payloads';
+      const omitted = form !== 'json' && VIEWS.has(form) ? '' : ', and omitted payloads';
       context.notice(`masked ${secrets}${omitted}${withoutSecrets ? '' : '; --with-secrets keeps them'}`);
     }
     if (!isBare && form !== 'perfetto' && form !== 'scenario') await tellOfPayload(context, journal, run, file);
     context.out(`${file}\n`);
   });
+}
+
+function refuseConflicts(form: keyof ExportForms, options: ExportChoice): void {
+  const { withoutSecrets = false, withoutPayload: lacksPayload = false } = options;
+  if ((lacksPayload || withoutSecrets) && options.device !== undefined) {
+    throw new UserError(EXIT.wrong,
+      `--without-${lacksPayload ? 'payload' : 'secrets'} applies only to the underlay; omit --device`);
+  }
+  if (form === 'scenario' && (lacksPayload || options.from !== undefined)) {
+    throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
+  }
+  if (form === 'otlp' && lacksPayload) {
+    throw new UserError(EXIT.wrong, '--otlp names the requests, which are payload; omit --without-payload');
+  }
+  if (form === 'elle' ? lacksPayload || (options.from ?? options.to) !== undefined : options.workload !== undefined) {
+    throw new UserError(EXIT.wrong, '--workload belongs to --elle, which writes a whole history');
+  }
 }
 
 /** None if a kept build or Node.js can restore what is missing: the error then hands the export to it. */
