@@ -110,7 +110,7 @@ export { type WatchedRun, concludeRun, conductAndRecord, recordRun, runAndRecord
 export type { RecordingContext, RunObserver } from './record/record-run.js';
 export { captureDevices } from './reexecute/capturing.js';
 export { Follower } from './live/follower.js';
-export { findMechanisms, findRecordedMechanisms } from './reexecute/mechanisms.js';
+export { findMechanisms } from './reexecute/mechanisms.js';
 export { findLostFlows } from './reexecute/lost-flows.js';
 export { type PacketWatch, TracingObserver, followPackets } from './reexecute/packet-observer.js';
 export {

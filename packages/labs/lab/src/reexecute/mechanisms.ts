@@ -1,6 +1,5 @@
 // Finds how failed checks came to fail, by executing their run once more. No history holds single frames.
 
-import { UserError } from '@netreel/errors';
 import type { NodeMaker } from '@netreel/host';
 import { MechanismWatch } from '@netreel/reach';
 import type { SimTime } from '@netreel/sim';
@@ -8,8 +7,6 @@ import { type LabFold, type Mechanism, liveLab } from '@netreel/views';
 import type { Scenario, StepResult, World } from '@netreel/world';
 import { wholeCopierOf } from '../past/rewinder.js';
 import { type ExaminedCheck, inquiryOf } from './inquiries.js';
-import type { ReplayPlan } from './recorded-inputs.js';
-import { Reexecution } from './reexecution.js';
 import { watchPackets } from './watch-packets.js';
 
 /** A lab at its start, which will repeat the run. */
@@ -64,19 +61,5 @@ export function findMechanisms(
     return inquiries.map((each) => each && found[asked.indexOf(each)]);
   } finally {
     maker.close();
-  }
-}
-
-/** The same for a recorded run. Nothing is known of one that cannot be executed again as it was. */
-export function findRecordedMechanisms(
-  checks: readonly ExaminedCheck[],
-  run: FailedRun,
-  plan: ReplayPlan,
-): (Mechanism | undefined)[] {
-  try {
-    return findMechanisms(checks, run, () => new Reexecution(plan));
-  } catch (error) {
-    if (error instanceof UserError) return checks.map(() => undefined);
-    throw error;
   }
 }
