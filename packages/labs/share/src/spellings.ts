@@ -2,6 +2,9 @@
 
 const HTML: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
+/** A shorter value in lower case is too often an ordinary word. */
+const LOWER_CASE_LENGTH_MIN = 8;
+
 /** A value as it is and escaped. Each spelling also comes in JSON, as a timeline quotes output. */
 export function spellingsOf(value: string): string[] {
   const json = inJson(value);
@@ -18,6 +21,8 @@ export function spellingsOf(value: string): string[] {
     value.replaceAll('$', '$$$$'),
     value.replaceAll("'", "'\\''"),
     value.replace(/[&<>"']/g, (each) => HTML[each]!),
+    // A password with an @ or a / in a URL is taken for the host, whose name is written in lower case.
+    ...(value.length < LOWER_CASE_LENGTH_MIN ? [] : [value.toLowerCase()]),
   ];
   return [...new Set([...spellings, ...spellings.map(inJson)])];
 }
