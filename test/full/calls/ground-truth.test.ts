@@ -52,13 +52,20 @@ it('the calls to a stopped container fail under its name, whichever name the cal
     { host1: 'docker network create net' },
     { host1: 'docker run -d --name pricing --network net --network-alias prices nginx' },
     { host1: 'docker run -d --name client --network net busybox sleep 99' },
-    ...[ask('prices'), ask('prices:81'), { fault: { freeze: 'pricing', for: '2s' } }, ask('prices')],
+    ...[
+      ask('172.18.0.2:81'),
+      ask('prices:81'),
+      ask('prices'),
+      { fault: { freeze: 'pricing', for: '2s' } },
+      ask('prices'),
+    ],
     ...[{ wait: '2s' }, { host1: 'docker stop pricing' }, ask('prices'), { host1: 'echo []' }],
   ];
   const { calls } = await watched(folder, { hosts: 1, steps });
   expect(calls.map((call) => `${call.to.name} ${routeOf(call)}: ${call.result}`)).toEqual([
-    'pricing GET /: 200',
     'pricing connect: refused',
+    'pricing connect: refused',
+    'pricing GET /: 200',
     'pricing GET /: no answer',
     'pricing lookup: no such name',
   ]);

@@ -21,7 +21,7 @@ export const HTTP_LINE_BYTES_MAX = 64 * 1024;
 const [CONTINUE, SWITCHING, OK, NO_CONTENT, NOT_MODIFIED] = [100, 101, 200, 204, 304];
 
 export function readRequestLine(line: string): RequestLine | undefined {
-  const match = /^([A-Z][A-Z-]*) (?:https?:\/\/[^/? ]*)?([^? ]*)\S* HTTP\/1\.[01]$/.exec(line);
+  const match = /^([A-Z][A-Z-]*) (?:https?:\/\/[^/? ]*(?![^/? ]))?([^? ]*)(?:\?\S*)? HTTP\/1\.[01]$/.exec(line);
   return match === null ? undefined : { method: match[1]!, path: match[2]! || '/' };
 }
 
@@ -85,10 +85,10 @@ abstract class HttpFramer extends Framer {
   };
 
   private takeField(line: string): void {
-    const match = /^(content-length|transfer-encoding|expect|connection|traceparent):\s*(.*?)\s*$/i.exec(line);
+    const match = /^(content-length|transfer-encoding|expect|connection|traceparent):(.*)$/is.exec(line);
     if (match === null) return;
     const { fields } = this;
-    const [name, value] = [match[1]!.toLowerCase(), match[2]!];
+    const [name, value] = [match[1]!.toLowerCase(), match[2]!.trim()];
     if (name === 'transfer-encoding') fields.isChunked = /\bchunked$/i.test(value);
     else if (name === 'expect') fields.expectsContinue = /^100-continue$/i.test(value);
     else if (name === 'connection') fields.isLast = /\bclose\b/i.test(value);

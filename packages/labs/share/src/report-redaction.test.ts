@@ -57,6 +57,7 @@ it.each([
   'in-health-check',
   'in/the/url',
   ODD,
+  ODD.toLowerCase(),
 ])('knows the secret %s', (value) => {
   expect(redaction.mask(`got ${value}.`)).toBe('got ***.');
 });

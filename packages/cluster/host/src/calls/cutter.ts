@@ -28,6 +28,9 @@ export interface CallListener {
 
 /** A program that writes so soon after the handshake has waited for it. A pool that connects in advance has not. */
 const PROMPT_NS = MILLISECOND;
+/** A last write after which its client closes so soon, such as the farewell of TLS, has wanted no answer. */
+const FAREWELL_NS = 10 * MILLISECOND;
+const UNREADABLE: Outcome = { result: 'unreadable', isError: true };
 const TLS_HANDSHAKE = 0x16;
 const ANSWERED: Outcome = { result: 'ok', isError: false };
 const FAILURES: Partial<Record<Errno | 'eof', string>> = {
@@ -80,7 +83,7 @@ export class Cutter {
       this.writtenBytes += place - from;
       if (isOfCall) Object.assign(this.latest!, dialect.request(), { toByte: this.writtenBytes });
     }
-    if (requests.isOpaque) this.leaveProtocol(at);
+    if (requests.isOpaque) this.leaveProtocol(at, false);
   }
 
   read(bytes: Uint8Array, at: SimTime): void {
@@ -99,7 +102,7 @@ export class Cutter {
       this.open[0].answerToByte = readBytes + place;
       this.end(outcome, at);
     }
-    if (answers.isOpaque) this.leaveProtocol(at);
+    if (answers.isOpaque) this.leaveProtocol(at, answers.hasEnded);
   }
 
   ended(how: Errno | 'eof' | 'closed', at: SimTime): void {
@@ -108,8 +111,11 @@ export class Cutter {
     this.isOver = true;
     for (const call of [...this.open]) {
       if (call.answeredAt !== undefined) this.end(ANSWERED, call.answeredAt);
-      // Nothing tells whether a last write, such as the farewell of TLS, was to be answered.
-      else this.end(isTurn(call) && (how === 'eof' || how === 'closed') ? undefined : failureOf(how), at);
+      else
+        this.end(
+          isTurn(call) && how === 'closed' && at - call.startedAt < FAREWELL_NS ? undefined : failureOf(how),
+          at,
+        );
     }
   }
 
@@ -121,11 +127,12 @@ export class Cutter {
     this.latest!.toByte = this.writtenBytes += bytes.length;
   }
 
-  /** After an upgrade or a subscription there are no more calls. A protocol that was mistaken has turns. */
-  private leaveProtocol(at: SimTime): void {
-    this.isOver = this.hasAnswers;
+  /** After an upgrade or a subscription there are no more calls. A protocol that was mistaken or is broken has turns. */
+  private leaveProtocol(at: SimTime, isAgreed: boolean): void {
+    const outcome = this.hasAnswers && !isAgreed ? UNREADABLE : undefined;
+    this.isOver = isAgreed;
     this.dialect = undefined;
-    while (this.open.length > 0) this.end(undefined, at);
+    while (this.open.length > 0) this.end(outcome, at);
   }
 
   private begin(at: SimTime): void {

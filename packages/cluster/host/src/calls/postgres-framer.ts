@@ -110,7 +110,9 @@ export class PostgresAnswerFramer extends PostgresFramer {
 }
 
 const COMMENT = String.raw`--[^\n]*|/\*.*?(?:\*/|$)`;
-const LITERAL = String.raw`'(?:[^'\\]|\\.|'')*(?:'|\\?$)|(\$[a-z_]*\$).*?(?:\2|$)|(?<![\w$])\d[\d.]*`;
+/** A backslash escapes only after an E. */
+const STRING = String.raw`\bE'(?:[^'\\]|\\.|'')*(?:'|\\?$)|'(?:[^']|'')*(?:'|$)`;
+const LITERAL = String.raw`${STRING}|(\$(?:[a-z_]\w*)?\$).*?(?:\2|$)|(?<![\w$])\d[\d.]*`;
 const VARYING = new RegExp(`(${COMMENT})|${LITERAL}`, 'gis');
 
 /** Equal statements then have one name, and no password stays in it. */

@@ -46,7 +46,7 @@ interface Actor {
   armedBy: Step | undefined;
 }
 
-/** A periodic timer would otherwise keep all steps of a run. */
+/** A periodic timer or a loop of calls would otherwise keep all steps of a run. */
 export const CHAIN_MAX = 2000;
 const DEADLINES_MAX = 32;
 /** A timeout in milliseconds gives the same timer a slightly different deadline at each wait. */
@@ -64,14 +64,17 @@ export class Steps {
   }
 
   add(wait: Wait, at: SimTime, before: Step | undefined, actor = this.running): Step {
-    const previous = before !== undefined && before.depth < CHAIN_MAX ? before : undefined;
+    const calls = wait.kind === 'answers' ? wait.answers.map(({ call }) => call) : [];
+    const depth = 1 + calls.reduce((most, { cause }) => Math.max(most, cause?.depth ?? 0), before?.depth ?? 0);
+    const previous = depth < CHAIN_MAX ? before : undefined;
+    if (depth >= CHAIN_MAX) for (const call of calls) call.cause = call.request = undefined;
     const visit = wait.kind === 'request' ? { steps: [], calls: [] } : previous?.visit;
     const step: Step = {
       wait,
       at,
       order: this.count++,
       previous,
-      depth: (previous?.depth ?? 0) + 1,
+      depth: depth < CHAIN_MAX ? depth : 1,
       visit,
       outputs: 0,
     };

@@ -11,9 +11,9 @@ export interface TracedCall {
   readonly id: number;
   readonly cut: OpenCall;
   readonly client: Client;
-  readonly cause: Step | undefined;
+  cause: Step | undefined;
   readonly actor: object | undefined;
-  request?: Piece;
+  request?: Piece | undefined;
   /** The server's read of the request. */
   served?: Step;
   /** The first that the server wrote after that. */

@@ -2,15 +2,16 @@
 
 import type { Errno, StreamObserver, TcpConnection } from '@netreel/kernel';
 import type { RequestEnd, WakeObserver } from '@netreel/process';
-import type { Machine, SimTime } from '@netreel/sim';
+import { type Machine, SECOND, type SimTime } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import type { NodeMaker } from '../become.js';
 import { HostNode } from '../host.js';
 import { OverlayNode } from '../overlay-node.js';
 import type { RouterNode } from '../router-node.js';
-import { type Call, type Party, isTurn } from './call.js';
+import type { Call, Party } from './call.js';
 import { Lookups, type Resolution } from './lookups.js';
 import { Parties } from './parties.js';
+import { routeOf } from './route.js';
 import { Steps } from './steps.js';
 import { type Timeline, timelineOf } from './timeline.js';
 import { type CallContext, Client } from './traced-call.js';
@@ -21,11 +22,14 @@ export interface EndedRequest extends RequestEnd {
 }
 
 export interface CallSink {
-  /** In the order in which their ends become known. `isCutOff`: the run has ended first. */
-  add(call: Call, isCutOff: boolean): void;
+  /** In the order in which their ends become known. */
+  add(call: Call): void;
   /** A workload's request has ended. `timeline` must be called at once, if at all. */
   requestEnded?(request: EndedRequest, timeline: () => Timeline): void;
 }
+
+/** A call that the run's end cuts off has failed only if it took longer than this, and than any answered like it. */
+const PATIENCE_NS = SECOND;
 
 type Machines = readonly (Machine | undefined)[];
 
@@ -40,6 +44,8 @@ export class CallWatch implements CallContext {
   /** The clients whose server is not known yet, by their initial sequence numbers. */
   readonly unpaired = new Map<string, { readonly client: Client; reached(server: Party): void }>();
   private readonly nodes = new Map<number, NodeWatch>();
+  private readonly longestNs = new Map<string, number>();
+  private readonly parties = new Map<number, Parties>();
   private calls = 0;
   private isOver = false;
 
@@ -66,7 +72,9 @@ export class CallWatch implements CallContext {
   private attach(machine: Machine, node: HostNode | RouterNode): void {
     const containers = () => (node instanceof HostNode ? node.tables.engine.containers.values() : []);
     this.nodes.get(machine.index)?.powerLost();
-    const watch = new NodeWatch(this, machine, new Parties(machine, containers));
+    const parties = new Parties(machine, containers, this.parties);
+    this.parties.set(machine.index, parties);
+    const watch = new NodeWatch(this, machine, parties);
     this.nodes.set(machine.index, watch);
     node.kernel.streams = watch;
     if (this.steps !== undefined) node.processes.observeWakes(watch);
@@ -82,8 +90,15 @@ export class CallWatch implements CallContext {
   readonly nextId = (): number => ++this.calls;
 
   report(call: Call): void {
-    const isCutOff = this.isOver && call.isError && !isTurn(call);
-    for (const sink of this.sinks) sink.add(call, isCutOff);
+    const latencyNs = call.endedAt - call.startedAt;
+    const isCutOff = this.isOver && call.isError;
+    if (latencyNs > PATIENCE_NS) {
+      const key = `${call.from.name} ${call.to.name} ${routeOf(call)}`;
+      const longestNs = this.longestNs.get(key) ?? 0;
+      if (isCutOff && latencyNs <= longestNs) return;
+      if (!call.isError) this.longestNs.set(key, Math.max(longestNs, latencyNs));
+    } else if (isCutOff) return;
+    for (const sink of this.sinks) sink.add(call);
   }
 }
 

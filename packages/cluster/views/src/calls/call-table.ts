@@ -52,7 +52,7 @@ export class CallTable implements CallSink {
   private readonly edges = new Map<string, Map<string, { readonly key: Key; readonly list: CallList }>>();
   private readonly ends = new Map<string, End>();
 
-  add(call: Call, isCutOff: boolean): void {
+  add(call: Call): void {
     const [from, to, { protocol }] = [call.from.name, call.to.name, call];
     for (const { name, node, container } of [call.from, call.to])
       if (this.ends.get(name)?.node === undefined) this.ends.set(name, { name, node, container: container?.name });
@@ -60,16 +60,13 @@ export class CallTable implements CallSink {
     const own = routeOf(call);
     const route = routes.size < ROUTES_MAX || routes.has(`${protocol} ${own}`) ? own : OTHER_ROUTES;
     const made = () => ({ key: { from, to, protocol, route }, list: new CallList() });
-    routes.getOrInsertComputed(`${protocol} ${route}`, made).list.add(call, isCutOff);
+    routes.getOrInsertComputed(`${protocol} ${route}`, made).list.add(call);
   }
 
   /** By caller and server, and the most frequent route first. */
   rows(): CallRow[] {
     return this.sortedEdges().flatMap((routes) =>
-      routes
-        .map(({ key, list }) => ({ ...key, ...figuresOf(list.all()) }))
-        .filter(({ calls }) => calls > 0)
-        .sort((a, b) => b.calls - a.calls),
+      routes.map(({ key, list }) => ({ ...key, ...figuresOf(list.all()) })).sort((a, b) => b.calls - a.calls),
     );
   }
 

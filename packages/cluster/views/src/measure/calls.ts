@@ -2,10 +2,10 @@
 
 import { type Call, type CallSink, NO_ANSWER, isParty, isTurn, requestMatcher, routeOf } from '@netreel/host';
 import { LATE } from '@netreel/load';
-import { MICROSECOND, NEVER } from '@netreel/sim';
+import { MICROSECOND, NEVER, type SimTime } from '@netreel/sim';
 import { CallList } from '../calls/call-list.js';
 import { watchEnds, withEnds } from './ended-containers.js';
-import type { Meter, MeterKind, Missing } from './meter.js';
+import type { EndedRun, Meter, MeterKind, Missing } from './meter.js';
 import { NOT_WATCHED } from './network.js';
 import { Requests, workload } from './requests.js';
 
@@ -28,7 +28,7 @@ export const calls = {
     const chosen = new ChosenCalls(source);
     network.watchCalls(chosen);
     const meter: Meter = (run) => {
-      const requests = network.isNeeded ? NOT_WATCHED : chosen.requests(run.mask);
+      const requests = network.isNeeded ? NOT_WATCHED : chosen.requests(run);
       return 'missing' in requests ? requests : requests.readout(source.take, { ...run, withinNs: source.withinNs });
     };
     return withEnds(meter, watchEnds(history, undefined));
@@ -38,8 +38,7 @@ export const calls = {
 } satisfies MeterKind<CallsSource>;
 
 class ChosenCalls implements CallSink {
-  /** By route, since each has its own time after which a call counts as unanswered. */
-  private readonly lists = new Map<string, CallList>();
+  private readonly list = new CallList();
   private readonly matches: ReturnType<typeof requestMatcher>;
   /** For the message about a choice without calls. */
   private readonly seen = { edges: new Set<string>(), routes: new Set<string>() };
@@ -49,7 +48,7 @@ class ChosenCalls implements CallSink {
     this.matches = requestMatcher(source.request ?? '');
   }
 
-  add(call: Call, isCutOff: boolean): void {
+  add(call: Call): void {
     const { from = call.from.name, to = call.to.name, request } = this.source;
     const { edges, routes } = this.seen;
     if (edges.size <= EXAMPLES_MAX) edges.add(`${call.from.name} to ${call.to.name}`);
@@ -57,14 +56,13 @@ class ChosenCalls implements CallSink {
     if (routes.size <= EXAMPLES_MAX) routes.add(routeOf(call));
     if (isTurn(call) && !/^turn$/i.test(request ?? '')) this.unread ??= call;
     // Nothing tells for which request a connection has failed, so it counts for each.
-    else if (call.protocol === 'none' || this.matches(call))
-      this.lists.getOrInsertComputed(call.method, () => new CallList()).add(call, isCutOff);
+    else if (call.protocol === 'none' || this.matches(call)) this.list.add(call);
   }
 
-  requests(mask: (text: string) => string): Requests | Missing {
+  requests(run: EndedRun): Requests | Missing {
     const { unread, source, seen } = this;
-    const all = [...this.lists.values()].flatMap((list) => list.all()).sort((a, b) => a.at - b.at);
-    if (unread !== undefined && (source.request === undefined || unread.protocol === 'tls')) {
+    const all = this.list.all();
+    if (unread !== undefined) {
       const protocol = unread.protocol === 'tls' ? 'TLS' : 'a protocol';
       const advice = 'request: turn measures from each write to the last read before the next';
       return { missing: `${unread.from.name} and ${unread.to.name} use ${protocol} that hides their calls; ${advice}` };
@@ -73,7 +71,7 @@ class ChosenCalls implements CallSink {
       const [what, examples] = seen.routes.size > 0 ? ['request', seen.routes] : ['from and to', seen.edges];
       const listed =
         [...examples].slice(0, EXAMPLES_MAX).join(', ') + (examples.size > EXAMPLES_MAX ? ' and more' : '');
-      return { missing: mask(`no call fits ${what}; the run has ${listed ? `calls of ${listed}` : 'none'}`) };
+      return { missing: run.mask(`no call fits ${what}; the run has ${listed ? `calls of ${listed}` : 'none'}`) };
     }
     const reasons = [...new Set(all.flatMap(({ failure }) => failure ?? []))];
     return new Requests(
@@ -83,6 +81,7 @@ class ChosenCalls implements CallSink {
         intervalNs: MICROSECOND,
         timeoutNs: NEVER,
         isDrawn: true,
+        stoppedAt: Math.max(all.at(-1)!.at + MICROSECOND, endOfLoad(run)),
         reasons: reasons.map((reason) => (reason === NO_ANSWER.result ? LATE : reason)),
         sentAt: all.map(({ at }) => at),
         requests: all.map(({ latencyNs, failure }) =>
@@ -92,4 +91,13 @@ class ChosenCalls implements CallSink {
       source.to ?? '',
     );
   }
+}
+
+/** A rate counts until the last workload has stopped sending, also if the calls have ceased before. */
+function endOfLoad(run: EndedRun): SimTime {
+  const ends = run.results.flatMap(({ step }) => {
+    const requests = step.kind === 'command' && step.workload && run.requestsOf(step.workload.name);
+    return requests instanceof Requests ? requests.sending.until : [];
+  });
+  return ends.length > 0 ? Math.max(...ends) : run.endsAt;
 }

@@ -78,8 +78,8 @@ export interface Fault {
   readonly slice?: number;
   /** Hold back what container receives by TCP for this long, so that one read returns all of it. */
   readonly join?: Duration;
-  /** Break the HTTP/1.1 requests to container: hang, slow, lose-answer, or a status such as 503. */
-  readonly http?: 'hang' | 'slow' | 'lose-answer' | number;
+  /** Break the HTTP/1.1 requests to container: slow, lose-answer, or a status such as 503. */
+  readonly http?: 'slow' | 'lose-answer' | number;
   /** Let the programs of these containers or services wait before each millisecond of work. */
   readonly slow?: Names;
   /** Take the processor from single threads of these real containers now and then, while the others run. */

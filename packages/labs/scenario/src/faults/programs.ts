@@ -83,10 +83,10 @@ export const PROGRAM_FAULTS = {
   'http': row({
     scope: 'host',
     family: 'network',
-    description: 'Break the HTTP/1.1 requests to container: hang, slow, lose-answer, or a status such as 503',
+    description: 'Break the HTTP/1.1 requests to container: slow, lose-answer, or a status such as 503',
     value: z.union(
-      [oneOf(['hang', 'slow', 'lose-answer']), whole(400, 599)],
-      'expected hang, slow, lose-answer, or a status from 400 to 599',
+      [oneOf(['slow', 'lose-answer']), whole(400, 599)],
+      'expected slow, lose-answer, or a status from 400 to 599',
     ),
     example: '503',
     needsContainer: true,

@@ -19,8 +19,8 @@ export async function otlpText(
   redaction: Redaction | undefined,
 ): Promise<string> {
   const calls: Call[] = [];
-  const add = (call: Call, isCutOff: boolean): void => {
-    if (isCutOff || call.startedAt < from || call.startedAt > upTo || calls.length > CALLS_MAX) return;
+  const add = (call: Call): void => {
+    if (call.startedAt < from || call.startedAt > upTo || calls.length > CALLS_MAX) return;
     calls.push(redaction === undefined ? call : { ...call, path: redaction.mask(call.path) });
   };
   await watchCalls(journal, run, [{ add }]);

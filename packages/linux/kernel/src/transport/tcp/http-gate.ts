@@ -12,7 +12,7 @@ import {
 import type { Connection } from './connection.js';
 
 /** A number is a status that the gate answers with, in the program's place. */
-export type HttpFailure = 'hang' | 'slow' | 'lose-answer' | number;
+export type HttpFailure = 'slow' | 'lose-answer' | number;
 
 export interface HttpStrike {
   readonly failure: HttpFailure;
@@ -39,6 +39,8 @@ export interface GatedSocket {
   shutdown(): unknown;
 }
 
+/** The gate has closed the connection, and takes whatever else comes. */
+const CLOSING = { failure: 'closing' } as const;
 const TLS_HANDSHAKE = 0x16;
 const PEEK_BYTES = HTTP_LINE_BYTES_MAX;
 /** Only so much of a request line is kept from the program while the rest is awaited. */
@@ -52,8 +54,10 @@ export class HttpGate {
   /** The unread bytes that the gate has let through. */
   private passedBytes = 0;
   /** Of the request that follows those bytes. */
-  private strike: HttpStrike | undefined = undefined;
+  private strike: HttpStrike | typeof CLOSING | undefined = undefined;
   private isDue = false;
+  /** The program has answered on this connection, and left it open. */
+  private isKeptAlive = false;
   private hasContinued = false;
   private losesAnswer = false;
   private protocol: 'TLS' | 'HTTP/2' | undefined = undefined;
@@ -110,7 +114,9 @@ export class HttpGate {
     const written = bytes.subarray(0, count);
     for (let at = 0; at < count;) {
       at = this.answers.feed(written, at);
-      if (this.answers.hasEnded) this.unanswered.shift();
+      if (!this.answers.hasEnded) continue;
+      this.unanswered.shift();
+      this.isKeptAlive = true;
     }
     if (this.strike !== undefined) this.holdBack();
   }
@@ -162,13 +168,13 @@ export class HttpGate {
     if (this.connection.receiveRing.length > 0) this.passedBytes = this.follow(this.peek(), 0);
   }
 
-  /** Takes what has arrived of the request, and answers once it is whole. After a hang nothing passes any more. */
-  private consume(failure: 'hang' | number): void {
+  /** Takes what has arrived of the request, and answers once it is whole. */
+  private consume(failure: 'closing' | number): void {
     const { requests, socket, connection } = this;
     while (connection.receiveRing.length > 0) {
       const bytes = this.peek();
-      socket.discard(failure === 'hang' ? bytes : bytes.subarray(0, requests.feed(bytes)));
-      if (failure === 'hang') continue;
+      socket.discard(failure === 'closing' ? bytes : bytes.subarray(0, requests.feed(bytes)));
+      if (failure === 'closing') continue;
       if (requests.hasEnded || requests.isOpaque) return this.answer(failure);
       if (!requests.isInBody || !requests.fields.expectsContinue || this.hasContinued) continue;
       this.hasContinued = true;
@@ -177,10 +183,12 @@ export class HttpGate {
   }
 
   private answer(status: number): void {
-    const isLast = this.requests.fields.isLast === true || this.requests.isOpaque;
+    // A server that takes one connection at a time would wait on this one, and serve nobody else.
+    const isAwaited = !this.isKeptAlive && this.connection.receiveRing.length === 0;
+    const isLast = this.requests.fields.isLast === true || this.requests.isOpaque || isAwaited;
     this.socket.inject(headOf(`${status} Fault`, 'Content-Length: 0', ...(isLast ? ['Connection: close'] : [])));
     if (isLast) this.socket.shutdown();
-    this.strike = isLast ? { failure: 'hang', delayNs: 0 } : undefined;
+    this.strike = isLast ? CLOSING : undefined;
     this.hasContinued = false;
   }
 

@@ -221,6 +221,15 @@ export class BoundTcpSocket implements TcpSocket, Owner, GatedSocket {
     connection.receiveWindow.tune(count);
     if (connection.state.name !== 'CLOSED') acknowledgeRead(connection);
     this.tcp.core.streams?.read(connection, bytes.subarray(0, count));
+    this.reportFailure();
+  }
+
+  /** A program still reads what has arrived before a reset. */
+  private reportFailure(): void {
+    const connection = this.connection!;
+    const { state, receiveRing } = connection;
+    if (state.name !== 'CLOSED' || state.error === undefined || receiveRing.length > 0) return;
+    this.tcp.core.streams?.ended(connection, state.error);
   }
 
   peek(mostBytes: number): Uint8Array | undefined {
@@ -311,7 +320,7 @@ export class BoundTcpSocket implements TcpSocket, Owner, GatedSocket {
   ended(): void {
     const { state, side, remote, remotePort } = this.connection!;
     if (state.name === 'CLOSED') this.error = state.error;
-    if (this.error !== undefined) side.core.streams?.ended(this.connection!, this.error);
+    this.reportFailure();
     const { openedAt } = this;
     if (openedAt >= 0 && REBUFFS.has(this.error)) side.core.onRebuffed?.(side.netns, remote, remotePort, openedAt);
     this.onReadable?.();
