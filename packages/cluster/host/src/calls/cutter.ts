@@ -127,7 +127,7 @@ export class Cutter {
     this.latest!.toByte = this.writtenBytes += bytes.length;
   }
 
-  /** After an upgrade or a subscription there are no more calls. A protocol that was mistaken or is broken has turns. */
+  /** After an upgrade or a subscription there are no more calls. A mistaken or broken protocol has turns. */
   private leaveProtocol(at: SimTime, isAgreed: boolean): void {
     const outcome = this.hasAnswers && !isAgreed ? UNREADABLE : undefined;
     this.isOver = isAgreed;
