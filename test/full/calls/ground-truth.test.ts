@@ -32,7 +32,7 @@ describe.each([
     const names = own.map((call) => `${routeOf(call)} ${call.result}`);
     expect(names.toSorted()).toEqual(logged.map(([route, , result]) => `${route} ${result}`).sort());
     const latencies = sorted(own.map(({ startedAt, endedAt }) => (endedAt - startedAt) / MS));
-    const errors = sorted(logged.map(([, ms]) => ms)).map((ms, place) => Math.abs(ms - latencies[place]));
+    const errors = sorted(logged.map(([, ms]) => ms)).map((ms, place) => Math.abs(ms - latencies[place]!));
     expect(Math.max(...errors)).toBeLessThan(toleranceMs);
 
     const served = logged.filter(([route]) => /prices|records/.test(route));
@@ -103,11 +103,11 @@ describe.each(IS_EXHAUSTIVE ? [1, 2] : [1])('with the seed %d', (seed) => {
   it.each(sample(PLANTED, IN_CI))('the slowest requests have waited for %s (%#)', async (wait, application, plant) => {
     const { timelines, results } = await watched(folder, application({ ...plant, keys: { seed } }));
     const slowest = timelines.filter(({ failure }) => failure === undefined);
-    expect(slowest.map((timeline) => describeWait(waitsOf(timeline)[0]))).toEqual(
+    expect(slowest.map((timeline) => describeWait(waitsOf(timeline)[0]!))).toEqual(
       new Array(3).fill(expect.stringMatching(`^${wait}$`)),
     );
 
-    const { requests } = results.flatMap(({ stdout }) => readLoad(stdout) ?? [])[0];
+    const { requests } = results.flatMap(({ stdout }) => readLoad(stdout) ?? [])[0]!;
     const measured = sorted([...requests]).reverse();
     const sums = slowest.map((timeline) => waitsOf(timeline).reduce((sum, { ns }) => sum + ns, 0));
     expect(sums.map((ns) => Math.floor(ns / 1000))).toEqual(measured.slice(0, 3));

@@ -64,7 +64,7 @@ const OF_NAMES: readonly Harm[] = [
 ];
 
 /** The server has its data only in memory. */
-const OF_WRITES: readonly Harm[] = [KILL, POWER, { restart: 'server', for: '1s' }].map((fault) => ({
+const OF_WRITES: readonly Harm[] = [KILL, POWER, { restart: 'server', for: '1s' } as const].map((fault) => ({
   sets: [[fault]],
   mechanisms: ['restarted'],
 }));

@@ -1,9 +1,13 @@
 // A failed check gets its mechanism from the calls that were in use, and none where the network is not at fault.
 
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { runJob } from '@netreel/trials';
 import type { Mechanism } from '@netreel/views';
-import { parse } from 'yaml';
+import { ROOT } from '../../support/command.js';
 import { sample } from '../../support/extent.js';
+
+const { parse } = createRequire(join(ROOT, 'packages/labs/scenario/package.json'))('yaml');
 
 function mechanismsOf(text: string): (Mechanism | undefined)[] {
   const report = runJob({ scenario: { name: 'mechanism', ...parse(text) }, files: {}, findsMechanisms: true });

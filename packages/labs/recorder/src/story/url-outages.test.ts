@@ -129,7 +129,7 @@ it('names no gap of the clone as a cause, and tells it beside the outage', () =>
 it('tells a gap of the clone beside a period that nothing judges, and not as its cause', () => {
   const causes = [{ atMs: 100_000, text: 'unseen', gap: 'unseen' }];
   const period = { ...broken('db', 100), start: { atMs: 0, place: 0, ends: [] }, kind: 'unknown', causes } as const;
-  const [entry] = entriesOf(STATES, [{ text: '', sentences: [] }], [period], END_MS);
+  const [entry] = entriesOf(STATES, [{ text: '', ends: undefined, sentences: [] }], [period], END_MS);
   expect(entry!.effects).toMatchObject([{ kind: 'unknown', cause: 'nothing shows whether it works', gap: 'unseen' }]);
 });
 
