@@ -14,7 +14,7 @@ import { evolveHealth, startHealth, stopHealth } from './health/evolve.js';
 import { freeRunsOf, giveBackTo, takeFrom } from './ipam/free.js';
 import { freeRunsOf6, giveBackTo6, takeFrom6 } from './ipam/free6.js';
 import { Endpoint } from './network/endpoint.js';
-import { keepFormerEndpoint } from './network/former-endpoints.js';
+import { forgetFormerEndpoints, keepFormerEndpoint } from './network/former-endpoints.js';
 import type { NetworkIpam } from './network/spec.js';
 import { ContainerNotice } from './notice/container-notice.js';
 import { NOTICES_KEPT, noticeOf, type Notice } from './notice/derive.js';
@@ -224,7 +224,7 @@ function removeContainer(tables: EngineTables, row: ContainerRow): void {
   forgetName(tables, row);
   forgetTrees(tables, row, true);
   tables.linkingContainers.delete(id);
-  tables.formerEndpoints.delete(id);
+  forgetFormerEndpoints(tables, row);
   leaveNetns(tables, row);
   for (const exec of tables.execs.values()) if (exec.container === id) tables.execs.delete(exec.id);
   ContainerNotice.outlive(tables.notices, id);

@@ -216,6 +216,8 @@ export interface EngineTables {
   readonly linkingContainers: Set<string>;
   /** By container: the last endpoint that it has left on each network since its start. */
   readonly formerEndpoints: Map<string, readonly FormerEndpoint[]>;
+  /** By port of the host, as `8080/tcp`: the name of the last removed container that had published it. */
+  readonly removedPublishers: Map<string, string>;
   /** The last notices, oldest first. */
   readonly notices: NoticeRow[];
   /** How many notices there have ever been. */
@@ -266,7 +268,7 @@ export function emptyEngineTables(): EngineTables {
     images: new Map(firstImages().map((row) => [row.id, row])), layers: new Map(),
     sharedFolders: [], trees: new Map([[HOST_TREE, firstHostTree()]]),
     containersByName: new ContainerNames(), netnsGuests: new Map(), linkingContainers: new Set(), notices: [],
-    formerEndpoints: new Map(),
+    formerEndpoints: new Map(), removedPublishers: new Map(),
     noticeCount: 0, nextDefaultPool: 0, lastPid: 1000, hostPorts: new Map(), lastHostPorts: new Map() };
 }
 

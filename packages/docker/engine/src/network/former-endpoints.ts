@@ -1,6 +1,6 @@
 // The addresses and ports that a container has given back, which clients may still use after it has ended.
 
-import type { EndpointRow, EngineTables } from '../tables.js';
+import type { ContainerRow, EndpointRow, EngineTables } from '../tables.js';
 
 export type FormerEndpoint = Pick<EndpointRow, 'id' | 'network' | 'address' | 'address6' | 'published'>;
 
@@ -13,4 +13,11 @@ export function keepFormerEndpoint({ endpoints, containers, formerEndpoints }: E
   if (published.length === 0 && before.some((each) => each.id === id)) return;
   const others = before.filter((each) => each.network !== network);
   formerEndpoints.set(container, [...others, { id, network, address, address6, published }]);
+}
+
+/** Part of `evolve`. Of a removed container, only its name stays with the ports that it had published. */
+export function forgetFormerEndpoints({ formerEndpoints, removedPublishers }: EngineTables, row: ContainerRow): void {
+  for (const { hostPort, protocol } of formerEndpoints.get(row.id)?.flatMap(({ published }) => published) ?? [])
+    removedPublishers.set(`${hostPort}/${protocol}`, row.name);
+  formerEndpoints.delete(row.id);
 }

@@ -21,7 +21,11 @@ export const hostPort: LossCause = ({ reason, node, netns, isReply, client, pack
   if (ended !== undefined && !isLeftover) {
     return endedCause(scene, ended, (state) => `${ended.name}, which publishes port ${port} of ${host}, ${state}`);
   }
-  if (server === undefined) return undefined;
+  if (server === undefined) {
+    const removed = tables.engine.removedPublishers.get(`${port}/${protocol}`);
+    const text = `${removed}, which published port ${port} of ${host}, has been removed`;
+    return removed === undefined ? undefined : { id: 'stopped', text, fixes: [] };
+  }
   const isNeighbour = scene.shared(scene.containerAt(client), server).some(({ name }) => name !== 'bridge');
   const fixes = [
     isNeighbour ? targetFix(dnsNameOf(server.container!), port) : publishedFix(scene, client, server, port, protocol),
