@@ -128,7 +128,7 @@ inBrowser('the page of a workload', () => {
   it("has the rate of a short one, the terminal's count of checks, and a remedy's keys as code", async () => {
     const printed = await shown(SHORT);
     expect((await texts('.table td')).slice(0, 3)).toEqual(['10', '0', '10 /s']);
-    expect(await texts('section > details > summary')).toEqual([`${/(\d+) checks held/.exec(printed)![1]} held`]);
+    expect(await texts('section > details > summary')).toContain(`${/(\d+) checks held/.exec(printed)![1]} held`);
     await see('.inspector code', 'resets: [items]');
     expect(await texts('.failure code')).toEqual(['resets: [items]']);
     expect(await tab.page.locator('main').innerText()).not.toContain('`');

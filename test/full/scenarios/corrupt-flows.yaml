@@ -5,7 +5,8 @@ hosts:
   host2: { address: 10.2.0.2/24 }
 steps:
   - host1: docker network create -d overlay --attachable ov
-  - host1: docker run -di --name server --network ov busybox nc -l -p 9
+  # The container outlives nc, so that a damaged FIN is sent again.
+  - host1: docker run -di --name server --network ov busybox sh -c 'nc -l -p 9; sleep 1d'
   - wait: 5s
   - fault: { corrupt: 5%, plane: data, protocol: tcp, id: underlay }
   - fault: { corrupt: 5%, container: server, protocol: tcp, id: veth }
