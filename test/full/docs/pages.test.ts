@@ -79,7 +79,7 @@ it('docs/experiments/README.md leads from a question to a table', async () => {
 });
 
 itInRelease('docs/experiments/README.md leads from a bad p99 to its cause', async () => {
-  writeFileSync(join(folder, 'prices.yaml'), blocksOf('docs/experiments/README.md', 'yaml').at(-1)!);
+  writeFileSync(join(folder, 'prices.yaml'), blocksOf('docs/experiments/README.md', 'yaml prices.yaml')[0]!);
   const printed = await type('! netreel run prices.yaml --cause always --html prices.html');
   expectShown(printed, `…\n${blocksOf('docs/experiments/README.md', 'text').at(-1)!}`);
 });
