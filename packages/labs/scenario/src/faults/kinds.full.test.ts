@@ -39,9 +39,12 @@ it('orders the rules of a combined fault by scope, then by container, then by ki
 
 it.each([
   ['slice: 1', 'slice needs container, such as container: web'],
-  ['http: 503, container: web, request: /a?b=1', 'expected a method, a path without a query, or both'],
+  [
+    'http: 503, container: web, request: /a?b=1',
+    'expected a method, a path without a query, or both, such as GET /prices/*',
+  ],
   ['http: 503, container: web, by: 1s', 'by belongs to http: slow'],
-  ['http: slow, container: web, share: 5%, chance: 5%', 'chance and share mean the same'],
+  ['http: slow, container: web, share: 5%, chance: 5%', 'chance and share mean the same; remove one'],
   ['slow: web, port: 80', 'port has no effect on slow'],
   ['disk: full, by: 1s', 'by has no effect on disk: full'],
   ['power-loss: host1, after-file-calls: 2', 'with power-loss, container says whose file calls count'],
