@@ -1,8 +1,8 @@
 // Prints the last line of CI: the sum of its stages. The argument is CI's exit status.
 
-import { readResults, totalsOf } from '../../test/support/jest/results.cjs';
+import { resultsOfRun, totalsOf } from '../../test/support/jest/results.cjs';
 import { root } from './places.mjs';
 
-const results = readResults(root).filter(({ run }) => run === process.env.TEST_RUN);
+const results = resultsOfRun(root, process.env.TEST_RUN);
 const { passed, failed } = totalsOf(results, Number(process.argv[2]));
 console.log(`${passed} passed, ${failed} failed`);

@@ -121,9 +121,13 @@ try {
   const setUpSeconds = cpuSeconds();
   const run = process.env.TEST_RUN || randomUUID();
   const ofEarlierStages = resultsOfRun(root, run).length;
-  const status = await passThrough(process.execPath,
+  const runJest = () => passThrough(process.execPath,
     [...V8_FLAGS, jest, ...workers, ...words, ...selection, ...runOptions(IS_RELEASE)],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog, TEST_RUN: run, TEST_LIMIT_SECONDS: limitSeconds } });
+  let status = await runJest();
+  const killed = resultsOfRun(root, run).slice(ofEarlierStages).filter(({ isWorkerKilled }) => isWorkerKilled);
+  for (const { file } of killed) console.log(`! a signal has killed the worker of ${file}, which runs once more`);
+  if (killed.length > 0) status = await runJest();
   const measurements = readMeasurements(cpuLog)
     .map((each) => ({ ...each, file: relative(root, each.testPath) }));
   printCpuTimes(measurements, setUpSeconds);

@@ -8,6 +8,9 @@ const { currentCommit, lastRelease, setPass } = require('./passes.cjs');
 const { appendResult } = require('./results.cjs');
 const { areSkipsRefused, countReleaseOnly, skipsOf } = require('./skips.cjs');
 
+/** Jest has no code for this error. */
+const WORKER_KILLED = /^A jest worker process .* was terminated by another process/;
+
 module.exports = class ResultsReporter {
   cpuLog = process.env.TEST_CPU_LOG;
   isExhaustive = process.env.TEST_EXHAUSTIVE === '1';
@@ -31,6 +34,7 @@ module.exports = class ResultsReporter {
       passed: numPassingTests,
       // An error outside the tests, as when the file cannot be loaded, counts as one failure.
       failed: numFailingTests + (testExecError ? 1 : 0) + (areSkipsRefused() ? skips.length : 0),
+      ...(WORKER_KILLED.test(testExecError?.message) && { isWorkerKilled: true }),
       skips,
       releaseOnly: countReleaseOnly(testResults),
       wallSeconds: perfStats.runtime / 1000,

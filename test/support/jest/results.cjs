@@ -27,9 +27,14 @@ function readResults(root) {
     });
 }
 
-const resultsOfRun = (root, run) => readResults(root).filter((result) => result.run === run);
-
 const latestByFile = (results) => new Map(results.map((result) => [result.file, result]));
+
+/** A file whose worker was killed counts as failed until it has a later result. */
+function resultsOfRun(root, run) {
+  const results = readResults(root).filter((result) => result.run === run);
+  const latest = latestByFile(results);
+  return results.filter((result) => !result.isWorkerKilled || latest.get(result.file) === result);
+}
 
 /**
  * Those of the test files that have failed, or have changed since they last ran. One that never ran counts as changed
