@@ -87,6 +87,6 @@ export { type PackedSeries, packSeries, unpackSeries } from './history/packed.js
 export { historyTable } from './history/table.js';
 export type { SideEffectKind } from './side-effects/kinds.js';
 export { type Call, type CallProtocol, NO_ANSWER, type Party, isParty, isTurn } from './calls/call.js';
-export { requestMatcher, routeOf } from './calls/route.js';
+export { requestMatcher, routeOf, withoutIds } from './calls/route.js';
 export type { PartKind, Timeline, TimelineCall, TimelinePart } from './calls/timeline.js';
 export { type CallSink, CallWatch, type EndedRequest } from './calls/watch.js';

@@ -1,3 +1,4 @@
+import { routeOf } from '@netreel/host';
 import { readScenario } from '@netreel/scenario';
 import { outputMask } from './output-mask.js';
 
@@ -66,6 +67,16 @@ it.each([
 ])('a short password stays in the names that contain it: %s', (text, masked = text) => {
   learnStep('docker run -e DB_PASSWORD=shop nginx');
   expect(outputMask.mask(text)).toBe(masked);
+});
+
+it.each([
+  ['/keys/VALUE/check', 'GET /keys/***/check'],
+  ['/keys/7-VALUE', 'GET /keys/***'],
+  ['/keys/7-VALUE-7/check', 'GET /keys/***/check'],
+])('a route shows no part of a secret with slashes: %s', (path, masked) => {
+  const value = 'correct/horse7/battery/staple';
+  learnStep(`docker run -e API_SECRET=${value} nginx`);
+  expect(outputMask.mask(routeOf({ method: 'GET', path: path.replace('VALUE', value) }))).toBe(masked);
 });
 
 it('a password of digits stays in figures', () => {

@@ -1,5 +1,6 @@
 // Finds secrets in a text: whole, quoted, encoded, or cut where a line was shortened.
 
+import { withoutIds } from '@netreel/host';
 import { URL_PASSWORDS } from '@netreel/text';
 import { isShortWord, randomPartsOf } from './harmless.js';
 import { DSN_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
@@ -60,7 +61,7 @@ export class SecretSearch {
       if (spelling !== '' && (!standsAlone || isShortWord(spelling))) this.ordinary.add(spelling);
     }
     // A workload counts its reasons of failure with an N for each number of a word that varies.
-    const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
+    const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N'), ...inRoutes(value)] : [])];
     for (const each of derived) if (each.length >= VALUE_LENGTH_MIN) this.addSpelling(each);
   }
 
@@ -172,6 +173,15 @@ export class SecretSearch {
     if (!this.places.has(shape)) this.places.set(shape, new PasswordPlaces(line));
     return this.places.get(shape)!;
   }
+}
+
+/** What the name of a route keeps of a value with slashes. Each of its ends may share a segment with an id. */
+function inRoutes(value: string): string[] {
+  const [first, ...middle] = withoutIds(`/${value}`).slice(1).split('/');
+  const last = middle.pop();
+  if (last === undefined) return [];
+  const forms = [first, '*'].flatMap((head) => [last, '*'].map((tail) => [head, ...middle, tail].join('/')));
+  return [...new Set(forms)].filter((form) => form !== value && /[^*/]/.test(form));
 }
 
 /** Where a password can begin in a line. */

@@ -22,9 +22,12 @@ export function requestMatcher(pattern: string): (request: RequestName) => boole
 
 const ROUTE_LENGTH_MAX = 100;
 
-/** The name under which like requests are counted. A segment of a path with a digit is taken for an id. */
+/** A segment with a digit is taken for an id, and becomes `*`. */
+export const withoutIds = (path: string): string => path.replace(/(?<=\/)(?!v\d+(\/|$))[^/]*\d[^/]*/g, '*');
+
+/** The name under which like requests are counted. */
 export function routeOf({ method, path }: RequestName): string {
-  const general = path.startsWith('/') ? path.replace(/(?<=\/)(?!v\d+(\/|$))[^/]*\d[^/]*/g, '*') : path;
+  const general = path.startsWith('/') ? withoutIds(path) : path;
   // A cut between words or segments leaves no part of a secret that a mask would miss.
   const short =
     general.length > ROUTE_LENGTH_MAX ? general.slice(0, ROUTE_LENGTH_MAX).replace(/[^/ ]*$/, '…') : general;
