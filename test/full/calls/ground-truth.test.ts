@@ -71,6 +71,22 @@ it('the calls to a stopped container fail under its name, whichever name the cal
   ]);
 });
 
+it('the open calls of a host fail at the moment when it loses its power', async () => {
+  const steps = [
+    { host1: 'docker run -d --name pricing -p 80:80 nginx' },
+    { host2: 'docker run -d --name client busybox sh -c "sleep 2; wget -qO- http://host1/"' },
+    { fault: { freeze: 'pricing' } },
+    { wait: '3s' },
+    { fault: { 'power-loss': 'host2', 'for': '20s' } },
+    { wait: '30s' },
+    { host1: 'echo []' },
+  ];
+  const { calls } = await watched(folder, { hosts: 2, steps });
+  expect(calls.map((call) => [routeOf(call), call.result, call.endedAt - call.startedAt < 2000 * MS])).toEqual([
+    ['GET /', 'no answer', true],
+  ]);
+});
+
 const pause = (ms: number) => `-e PAUSE_MS=${ms}`;
 const lost = (container: string, keys: object) => ({ loss: '20%', container, protocol: 'tcp', ...keys });
 type Case = [wait: string, application: typeof shop, plant: Plant];

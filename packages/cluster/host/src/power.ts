@@ -208,6 +208,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.host.engine.files.loseUnsynced(choicesFor(unsynced, this.machine.random(`fault/${rule}/disk`)));
     this.machine.emit({ type: 'PowerLost' });
     this.host.uplink.meter?.powerLost();
+    this.host.kernel.streams?.powerLost();
     this.host.uplink.shortcuts.onPacketsBegan = this.host.uplink.shortcuts.onObstaclesChanged = undefined;
     // What came while the machine stood still is lost with it, and whoever sent it is told.
     this.host.workloads.powerLost();

@@ -25,4 +25,6 @@ export interface StreamObserver {
   resolving(netns: string, socket: object, server: Address, message: Uint8Array): void;
   /** It has closed a UDP socket. */
   datagramsEnded(socket: object): void;
+  /** All sockets are gone, and none of them has ended. */
+  powerLost(): void;
 }

@@ -71,7 +71,6 @@ export class CallWatch implements CallContext {
 
   private attach(machine: Machine, node: HostNode | RouterNode): void {
     const containers = () => (node instanceof HostNode ? node.tables.engine.containers.values() : []);
-    this.nodes.get(machine.index)?.powerLost();
     const parties = new Parties(machine, containers, this.parties);
     this.parties.set(machine.index, parties);
     const watch = new NodeWatch(this, machine, parties);
@@ -113,12 +112,6 @@ class NodeWatch implements StreamObserver, WakeObserver {
 
   private get now(): SimTime {
     return this.machine.trueNow();
-  }
-
-  /** Its programs have gone without waiting for their answers. */
-  powerLost(): void {
-    const { clients } = this.watch;
-    for (const [connection, { from }] of clients) if (from.node === this.machine.name) clients.delete(connection);
   }
 
   // --- StreamObserver ---
@@ -175,9 +168,17 @@ class NodeWatch implements StreamObserver, WakeObserver {
   }
 
   ended(connection: TcpConnection, how: Errno | 'eof' | 'closed'): void {
-    const { clients } = this.watch;
-    clients.get(connection)?.closed(how, this.now);
+    const { clients, unpaired } = this.watch;
+    const client = clients.get(connection);
+    if (client === undefined) return;
+    client.closed(how, this.now);
     clients.delete(connection);
+    unpaired.delete(`${connection.iss} ${connection.irs}`);
+  }
+
+  powerLost(): void {
+    for (const [connection, { from }] of this.watch.clients)
+      if (from.node === this.machine.name) this.ended(connection, 'closed');
   }
 
   relays(upstream: TcpConnection, served: TcpConnection): void {
