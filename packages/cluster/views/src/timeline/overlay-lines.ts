@@ -52,7 +52,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   InterimHistoryKept: ({ workload, history }) =>
     `workload ${String(workload)} has ${history === '' ? 'ended its calibration' : 'handed over its history so far'}`,
   ReconnectStormSeen: ({ container, connections, lookups }) =>
-    `reconnect storm: ${Number(connections) + Number(lookups)} connections of ${String(container)} have failed`,
+    `reconnect storm: ${Number(connections)} connections and ${Number(lookups)} lookups of ${String(container)} `
+    + 'have failed',
   FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
   // A conductor that resumes a live lab gives an input without an id, which has no effect.
   FaultLifted: ({ id }) => (id === '' ? 'the conductor has restarted' : `fault ${String(id)} removal requested`),
