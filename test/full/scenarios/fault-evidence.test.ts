@@ -88,6 +88,12 @@ describe('a fault that meets nothing', () => {
     expect(await doubtsOf({ hosts: 3, coordinator: false, steps })).toEqual([like(/met nothing/)]);
   });
 
+  it("may see only ARP's probe of a neighbour, five seconds after the work", async () => {
+    const steps = (keys = {}) => [WEB, CURL, { fault: { delay: '1ms', for: '8s', ...keys } }, { wait: '9s' }, CURL];
+    expect(await doubtsOf({ coordinator: false, steps: steps() })).toEqual([like(/met nothing/)]);
+    expect(await doubtsOf({ coordinator: false, steps: steps({ protocol: 'arp' }) })).toEqual([]);
+  });
+
   it('gets a check of its own if none follows it', async () => {
     expect(await doubtsOf({ steps: [WEB, { fault: { kill: 'wbe' } }] })).toEqual([
       'step 2: fault fault-1: fault fault-1 had no effect, as nothing had this name (container wbe)',
@@ -174,6 +180,13 @@ describe("a fault that meets only a swarm's own messages", () => {
     const doubts = await doubtsOf(swarm(cut(seconds), seconds, later));
     expect(doubts).toEqual(new Array(5).fill(like(/met only messages of the control plane/)));
   });
+
+  it.each([5, 15])('is not excused by tasks on other hosts, after a cut of %d s', async (seconds) => {
+    const service = { host1: 'docker service create --constraint node.hostname==host2 --name one nginx' };
+    const { steps, ...keys } = swarm(cut(seconds), seconds, [CURL]);
+    const doubts = await doubtsOf({ ...keys, steps: [service, ...steps] });
+    expect(doubts).toEqual(new Array(3).fill(like(/met only messages of the control plane/)));
+  });
 });
 
 describe('under meanwhile', () => {
@@ -240,6 +253,16 @@ it('the work must cross the link whose trace has an outage', async () => {
   const users = (from: string) => ({ workload: { ...USERS.workload, from, for: '8s' } });
   expect(await traced(users('host2'))).toEqual([like(/^step 2: .*no work met an outage in the trace/)]);
   expect(await traced(users('host3'))).toEqual([]);
+});
+
+it.each([
+  ["a link's trace", { underlay: { links: [{ between: ['host1', 'host2'], trace: 'late.csv' }] } }, []],
+  ['a replay', {}, [{ fault: { replay: 'late.csv' } }]],
+])('an outage of %s is not met by requests before and after it', async (_, keys, faults) => {
+  const traced = (rate: string) =>
+    doubtsOf({ ...keys, steps: [WEB, ...faults, { workload: { ...USERS.workload, rate, for: '12s' } }] });
+  expect(await traced('15/min')).toEqual([like(/met an outage/)]);
+  expect(await traced('1/s')).toEqual([]);
 });
 
 it('a drill fails if a step of its scenario is skipped', async () => {

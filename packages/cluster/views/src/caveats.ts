@@ -80,10 +80,12 @@ export class CaveatCollector {
   private readonly arrivals = new Map<string, Record<string, SimTime>>();
   /** By node and container: the service of a swarm's task. */
   private readonly services = new Map<string, string>();
-  private readonly tallies = new FaultTallies();
+  private readonly tallies: FaultTallies;
   private readonly leaders = new MissedLeaders();
 
-  constructor(private readonly lab: LabSpec) {}
+  constructor(private readonly lab: LabSpec) {
+    this.tallies = new FaultTallies(lab);
+  }
 
   /** Whether {@link see} needs this record. */
   static watches({ type }: AnyRecord): boolean {

@@ -11,7 +11,7 @@ import {
   ruleOf,
   targetsOf,
 } from '@netreel/host';
-import { type AnyRecord, NEVER, type SimTime, isRecord } from '@netreel/sim';
+import { type AnyRecord, type LabSpec, NEVER, type SimTime, isRecord } from '@netreel/sim';
 import { swarmServiceOf } from './swarm-service.js';
 
 /** A fault's hits, as reports show them. */
@@ -96,6 +96,7 @@ export const FAULT_RECORDS = [
   'NetworkCreated',
   'AgentRowWritten',
   'WeaveRouterBegan',
+  'RaftMembershipBegan',
 ] as const;
 
 /** The rules of one fault have the ids `FAULT` or `FAULT/PART`. */
@@ -114,8 +115,11 @@ export class FaultTallies {
   private readonly consultations: SimTime[] = [];
   private readonly links = new Map<string, FirstHits>();
   private firstWorkloadAt = 0;
-  /** Some container or its traffic depends on the control plane. */
-  private isControlUsed = false;
+  /** The hosts on which some container or its traffic depends on the control plane. */
+  private readonly dependents = new Set<string>();
+  private readonly managers = new Set<string>();
+
+  constructor(private readonly lab: Pick<LabSpec, 'nodes'>) {}
 
   see(body: AnyRecord, at: SimTime, node: number): void {
     // A lab that goes on from its journal has rules that were added before.
@@ -145,7 +149,9 @@ export class FaultTallies {
     } else if (isRecord(hostEvents, body, 'StoreConsulted')) {
       this.consultations.push(at);
     } else if (usesControlPlane(body)) {
-      this.isControlUsed = true;
+      this.dependents.add(this.lab.nodes[node]!.name);
+    } else if (body.type === 'RaftMembershipBegan') {
+      this.managers.add(this.lab.nodes[node]!.name);
     } else if (isRecord(hostEvents, body, 'FirstWorkloadBegan')) {
       this.firstWorkloadAt = at;
     } else if (body.type === 'MemberStateChanged' && 'state' in body) {
@@ -157,7 +163,7 @@ export class FaultTallies {
   /** In the order in which they began. */
   all(): FaultTally[] {
     const links = [...this.links].map(([id, first]): FaultTally => {
-      const parts = [{ kind: 'traffic', rules: [id], ...this.visibleFrom([first]) }];
+      const parts = [{ kind: 'traffic', rules: [id], ...this.visibleFrom([first], false) }];
       return { id, isOfLink: true, hits: 0, at: this.firstWorkloadAt, parts, missedTargets: [] };
     });
     const faults = [...this.faults.values()].map((fault) => this.tallyOf(fault));
@@ -210,23 +216,35 @@ export class FaultTallies {
   }
 
   private partOf(kind: string, counts: readonly Count[]): FaultPart {
-    return { kind, rules: [...new Set(counts.map(({ rule }) => rule.id))].sort(), ...this.visibleFrom(counts) };
+    const rules = [...new Set(counts.map(({ rule }) => rule.id))].sort();
+    const concernsContainers = counts.some(({ rule, hitAt }) => hitAt < NEVER && this.liesBetweenDependents(rule));
+    return { kind, rules, ...this.visibleFrom(counts, concernsContainers) };
+  }
+
+  /** Whether each end of the rule has a host whose containers depend on the control plane, or a manager of such. */
+  private liesBetweenDependents({ from, to }: FaultRule): boolean {
+    const matters = (host: string): boolean => this.dependents.has(host) || this.managers.has(host);
+    return this.dependents.size > 0 && [from, to].every((end) => end.length === 0 || end.some(matters));
   }
 
   /**
    * Harm to the control plane shows in a later answer of the swarm's store. It shows in other commands and in workloads
-   * only if containers depend on that plane.
+   * only if it concerns containers. A suspicion changes no table that containers use.
    */
-  private visibleFrom(counts: readonly FirstHits[]): Pick<FaultPart, 'hitAt' | 'controlAt' | 'workAt'> {
+  private visibleFrom(
+    counts: readonly FirstHits[],
+    concernsContainers: boolean,
+  ): Pick<FaultPart, 'hitAt' | 'controlAt' | 'workAt'> {
     const least = (times: readonly SimTime[]): SimTime => times.reduce((a, b) => Math.min(a, b), NEVER);
     const hitAt = least(counts.map((count) => count.hitAt));
     const endedAt = counts.reduce((latest, count) => Math.max(latest, count.endedAt), 0);
     const during = (times: readonly SimTime[]): SimTime[] => times.filter((at) => hitAt <= at && at <= endedAt);
     const deathAt = least(during(this.deaths));
-    const harmedAt = least([deathAt, ...counts.map((count) => count.controlAt), ...during(this.suspicions)]);
-    const shownAt = this.isControlUsed ? harmedAt : least(this.consultations.filter((at) => at >= harmedAt));
-    const workAt = least([...counts.map((count) => count.workAt), this.isControlUsed ? deathAt : NEVER]);
-    return { hitAt, controlAt: Math.min(workAt, shownAt), workAt };
+    const harmedAt = least([deathAt, ...counts.map((count) => count.controlAt)]);
+    const noticedAt = least([harmedAt, ...during(this.suspicions)]);
+    const consultedAt = least(this.consultations.filter((at) => at >= noticedAt));
+    const workAt = least([...counts.map((count) => count.workAt), concernsContainers ? deathAt : NEVER]);
+    return { hitAt, controlAt: least([workAt, consultedAt, concernsContainers ? harmedAt : NEVER]), workAt };
   }
 }
 

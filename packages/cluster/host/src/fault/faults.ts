@@ -117,13 +117,14 @@ export class Faults {
   private countMessage({ rule, hits }: Asked, traffic: Traffic, receiver: string | undefined): void {
     const isFrozen = this.frozenAt !== undefined;
     if (hits.hasMetWork && !isFrozen) return hits.add('work');
-    if (this.asksForThirdNode(traffic, receiver)) return;
+    if (rule.traffic.protocol !== 'arp' && this.isBackgroundArp(traffic, receiver)) return;
     if (!isFrozen) hits.add(traffic.hitKind);
     else if (traffic.isData) this.probedRules.add(rule.id);
   }
 
-  /** A request of ARP is broadcast, and so takes paths that no work takes. */
-  asksForThirdNode(traffic: Traffic, receiver: string | undefined): boolean {
+  /** No work waits for the probe of a known neighbour, or for a broadcast's copy to a node that it does not ask for. */
+  isBackgroundArp(traffic: Traffic, receiver: string | undefined): boolean {
+    if (traffic.frame?.isNeighbourProbe === true) return true;
     const asked = receiver === undefined ? undefined : traffic.askedAddress;
     return asked !== undefined && this.machine.lab.nodes.some(({ name, address }) => address === asked
       && name !== receiver);
@@ -303,6 +304,7 @@ export class Faults {
     const [sender, target] = nodes.map((node) => lab.nodes.findIndex(({ name }) => name === node));
     return { lab, draws, latencyNs: target === undefined ? 0 : machine.underlay.delayNs(sender!, target),
       now: () => machine.trueNow(), frozenAt: () => this.frozenAt, lose: (fate) => { fate.lostTo = id; },
+      isWork: (traffic) => traffic.isData && !this.isBackgroundArp(traffic, nodes[1]),
       noteOutage: (until) => machine.emit({ type: 'OutageMet', rule: id, until } as AnyRecord) };
   }
 }

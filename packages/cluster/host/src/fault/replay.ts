@@ -1,15 +1,14 @@
 // What the replay of a recorded path makes of a message: loss, then the queue, then the delay.
 
-import { type Draws, type LabSpec, MILLISECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { type Draws, type LabSpec, MILLISECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { type PathSeries, type TimeSpan, oneWayOf, outagesOf } from '../history/history.js';
 import { type PackedSeries, unpackSeries } from '../history/packed.js';
 import { meanOf, serialiserOf, valueAt } from '../links/rate.js';
 import { type PathReplay, reportHistoryCaveats } from './effects/replays.js';
 import { ALWAYS_PPM } from './effects/spelling.js';
 import { type Fate, type Strike, bottleneck } from './fate.js';
+import type { Traffic } from './traffic.js';
 
-/** Frames that lie closer together belong to work that went on in between. */
-export const WORK_GAP_NS = 10 * SECOND;
 /** A lab that is slower than its history by less is not worth a warning. */
 const NOTICEABLE_NS = MILLISECOND;
 
@@ -23,7 +22,8 @@ export interface ReplayPlace {
   /** Set in a copy of the lab that is probed: the values stay those of this moment, and nothing waits in a queue. */
   frozenAt(): SimTime | undefined;
   lose(fate: Fate): void;
-  /** An outage that ends at `until` has fallen into the time of the path's traffic. */
+  isWork(traffic: Traffic): boolean;
+  /** An outage that ends at `until` has met work on the path. */
   noteOutage(until: SimTime): void;
 }
 
@@ -55,7 +55,7 @@ export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
   const serialise = rate && serialiserOf(rate);
   const queue =
     serialise && bottleneck((bytes, at) => beganAt + serialise(bytes, at - beganAt), effect.queue, [], place.lose);
-  const watch = outageWatch(outages, (untilNs) => place.noteOutage(beganAt + untilNs));
+  const watch = outageWatch(outages, place, beganAt);
   let latestAt = 0;
   reportCaveats(effect, delayNs && meanOf(delayNs), place.latencyNs);
   return (traffic, fate) => {
@@ -73,16 +73,13 @@ export function replayStrike(effect: PathReplay, place: ReplayPlace): Strike {
   };
 }
 
-/** Notes each outage once. Of several that lie between two frames, it notes the last. */
-function outageWatch(outages: readonly TimeSpan[], note: (untilNs: number) => void) {
-  let [next, previousNs] = [0, -Infinity];
-  return (traffic: Parameters<Strike>[0], playedNs: number): void => {
-    if (next >= outages.length || !traffic.isData) return;
-    const sinceNs = playedNs - previousNs <= WORK_GAP_NS ? previousNs : playedNs;
-    previousNs = playedNs;
-    let latest: TimeSpan | undefined;
-    while (next < outages.length && outages[next]!.fromNs <= playedNs) latest = outages[next++];
-    if (latest !== undefined && latest.untilNs > sinceNs) note(latest.untilNs);
+/** Notes each outage that a frame of work falls into, once. */
+function outageWatch(outages: readonly TimeSpan[], place: ReplayPlace, beganAt: SimTime) {
+  let next = 0;
+  return (traffic: Traffic, playedNs: number): void => {
+    while (next < outages.length && outages[next]!.untilNs <= playedNs) next++;
+    if (next < outages.length && outages[next]!.fromNs <= playedNs && place.isWork(traffic))
+      place.noteOutage(beganAt + outages[next++]!.untilNs);
   };
 }
 

@@ -14,7 +14,7 @@ import { markCongestion, type Frame } from '@netreel/wire';
 import { strayNs } from '../fault/distribution.js';
 import { describeLink } from './paths.js';
 import { type Serialiser, isStalled, meanOf, serialiserOf, valueAt } from './rate.js';
-import { OutageWatch, type TracedOutages, tracedOutages } from './traced-outages.js';
+import { type TracedOutages, tracedOutages } from './traced-outages.js';
 
 const PPM = 1_000_000;
 
@@ -31,8 +31,8 @@ export interface LinkOwner {
 
 export interface WatchedOutages {
   readonly traced: TracedOutages;
-  readonly control: OutageWatch;
-  readonly work: OutageWatch;
+  hasMetControl: boolean;
+  hasMetWork: boolean;
 }
 
 /** The times of the series count from `origin`. */
@@ -74,7 +74,7 @@ export class Link implements QueueOwner {
   ) {
     this.place = describeLink(spec);
     const traced = tracedOutages(spec);
-    this.outages = traced && { traced, control: new OutageWatch(traced), work: new OutageWatch(traced) };
+    this.outages = traced && { traced, hasMetControl: false, hasMetWork: false };
     this.qdisc = leafQdisc(this, spec.queue);
     const { policer } = spec;
     this.policer =

@@ -175,17 +175,18 @@ export class Links implements LinkOwner {
   }
 
   /** Records the first outage that the control plane meets, and the first that work meets. */
-  private watchOutages({ place }: Link, { traced, control, work }: WatchedOutages, frame: Frame): void {
+  private watchOutages({ place }: Link, outages: WatchedOutages, frame: Frame): void {
     const { traceOrigin, frozenAt, faults, machine } = this;
-    if (traceOrigin === undefined || (work.isMet && frozenAt === undefined)) return;
+    if (traceOrigin === undefined || (outages.hasMetWork && frozenAt === undefined)) return;
+    const playedNs = (frozenAt ?? machine.now()) - traceOrigin;
+    if (!meetsOutage(outages.traced, playedNs, playedNs + 1)) return;
     const traffic = new Traffic({ type: 'FrameCrossed' }, frame);
     const { deliveries } = progressOf(frame);
-    if (deliveries.every(({ target }) => faults.asksForThirdNode(traffic, machine.lab.nodes[target]!.name))) return;
-    const playedNs = (frozenAt ?? machine.now()) - traceOrigin;
-    const watch = traffic.isData ? work : control;
+    if (deliveries.every(({ target }) => faults.isBackgroundArp(traffic, machine.lab.nodes[target]!.name))) return;
     if (frozenAt !== undefined) {
-      if (traffic.isData && meetsOutage(traced, playedNs, playedNs + 1)) faults.probedRules.add(place);
-    } else if (!watch.isMet && watch.see(playedNs)) {
+      if (traffic.isData) faults.probedRules.add(place);
+    } else if (traffic.isData || !outages.hasMetControl) {
+      outages[traffic.isData ? 'hasMetWork' : 'hasMetControl'] = true;
       machine.emit(recordOf(hostEvents, { type: 'LinkOutageMet', link: place, isControlOnly: !traffic.isData }));
     }
   }

@@ -1,7 +1,6 @@
 // The outages in the trace of a link, and whether traffic has met one.
 
 import type { LinkSpec, SimTime } from '@netreel/sim';
-import { WORK_GAP_NS } from '../fault/replay.js';
 import { type TimeSpan, outagesOf, stepsOf } from '../history/history.js';
 
 /** The outages within the first period of a series, which repeats. There is at least one. */
@@ -23,19 +22,4 @@ export function meetsOutage({ outages, periodNs }: TracedOutages, from: SimTime,
   const untilNs = fromNs + until - from;
   const next = outages.find((outage) => outage.untilNs > fromNs);
   return untilNs > (next?.fromNs ?? periodNs + outages[0]!.fromNs);
-}
-
-/** Follows one kind of frames on a link, until an outage falls on one of them, or between two that are close. */
-export class OutageWatch {
-  isMet = false;
-  private previousNs = -Infinity;
-
-  constructor(private readonly traced: TracedOutages) {}
-
-  /** Whether an outage is met now. */
-  see(playedNs: SimTime): boolean {
-    const sinceNs = playedNs - this.previousNs <= WORK_GAP_NS ? this.previousNs : playedNs;
-    this.previousNs = playedNs;
-    return (this.isMet = meetsOutage(this.traced, sinceNs, playedNs + 1));
-  }
 }

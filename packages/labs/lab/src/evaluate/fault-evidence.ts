@@ -57,7 +57,8 @@ const orOptional = (remedy: string): string => `${remedy}; if it is meant to mee
 const AIM = orOptional('aim it at the work: compare its time, hosts and port with those of the traffic');
 const EXIST = orOptional('name something that exists while the fault lasts');
 const REPLAY = orOptional(
-  'begin the replay with the work, and choose its part with offset and for; explore plays the roughest parts',
+  'begin the replay with work that is frequent enough to meet an outage, and choose its part with offset and for; '
+    + 'explore plays the roughest parts',
 );
 
 export function unprovenFaults(checks: readonly Check[], run: FaultedRun): UnprovenFault[] {
@@ -213,7 +214,9 @@ function unmetTraces(run: FaultedRun, judged: Judged, probed: ReadonlySet<string
     const rule = `the trace of ${describeLink(link)}`;
     const firstNs = tracedOutages(link)!.outages[0]!.fromNs;
     const reason = `no work met an outage in ${rule}, whose first is at ${formatTime(firstNs)}`;
-    const advice = untimely ? 'let the work last until an outage' : 'send the work over this link';
+    const advice = untimely
+      ? 'let the work last until an outage'
+      : 'send the work over this link, often enough to meet an outage';
     const remedy = `${advice}; if it need not, give the link optional: true`;
     return [{ subject: { kind: 'run', rule }, at, doubt: { reason, remedy } }];
   });

@@ -44,7 +44,7 @@ export class Arp {
     if (operation === ARP_OPERATION.request && !isAnnouncement && this.routes.isLocal(target)) {
       // RFC 5227 section 2.1.1: a probe from 0.0.0.0 is answered, and nothing is learnt from it.
       if (sender !== 0) this.neighbours!.learn(device.row, device, sender, senderMac, false, true, true);
-      return this.reply(device, senderMac, sender, target);
+      return this.send(device.row, device, ARP_OPERATION.reply, senderMac, target, senderMac, sender, toUs);
     }
     if (sender === 0) return;
     // RFC 826: an entry that exists is updated by any packet.
@@ -57,21 +57,18 @@ export class Arp {
   solicit(link: LinkRow, device: Device, address: Ipv4, target: Mac, waiting: Frame | undefined): void {
     const from = waiting === undefined ? 0 : read32(waiting.buffer, waiting.start + IPV4.SOURCE);
     const sender = from !== 0 && this.routes.isLocal(from) ? from : this.routes.sourceOn(link, address);
-    this.send(link, device, ARP_OPERATION.request, target, sender, 0, address);
+    this.send(link, device, ARP_OPERATION.request, target, sender, 0, address, target !== BROADCAST_MAC);
   }
 
   /** RFC 5227 section 2.3: tells everybody on `link` who has `address`, for instance after it moved here. */
   announce(link: LinkRow, device: Device, address: Ipv4): void {
-    this.send(link, device, ARP_OPERATION.request, BROADCAST_MAC, address, 0, address);
-  }
-
-  private reply(device: Device, mac: Mac, address: Ipv4, own: Ipv4): void {
-    this.send(device.row, device, ARP_OPERATION.reply, mac, own, mac, address);
+    this.send(link, device, ARP_OPERATION.request, BROADCAST_MAC, address, 0, address, false);
   }
 
   private send(link: LinkRow, device: Device, operation: number, target: Mac, senderIp: Ipv4, targetMac: Mac,
-    targetIp: Ipv4): void {
+    targetIp: Ipv4, isProbe: boolean): void {
     const frame = this.core.pool.take(ETHERNET.LENGTH + ARP.LENGTH);
+    frame.isNeighbourProbe = isProbe;
     writeEthernetHeader(frame.buffer, frame.start, target, link.mac, ETHERTYPE.arp);
     writeArp(frame.buffer, frame.start + ETHERNET.LENGTH, operation, link.mac, senderIp, targetMac, targetIp);
     device.transmit(frame);
