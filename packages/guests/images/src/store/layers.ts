@@ -19,14 +19,17 @@ export function layerFinderOf(folder: string): LayerFinder {
   const store = stores.get(folder) ?? new ImageStore(folder);
   for (const known of stores.keys()) if (!existsSync(known)) stores.delete(known);
   stores.set(folder, store);
+  // Another layer may have the same file, and be read through this one's source after its store is gone.
+  const realPath = (digits: string): string =>
+    (stores.values().find((each) => existsSync(each.fileOf(digits))) ?? store).fileOf(digits);
   return {
     find: (layer) =>
       holderOf(layer) === undefined
         ? undefined
         : {
             entries: () => (holderOf(layer) ?? store).entriesOf(layer),
-            realPath: (digits) => (holderOf(layer) ?? store).fileOf(digits),
-            read: (digits, from, to) => readPart(holderOf(layer) ?? store, digits, from, to),
+            realPath,
+            read: (digits, from, to) => readPart(realPath(digits), from, to),
           },
     refuse() {
       throw new UserError(
@@ -41,9 +44,9 @@ export function layerFinderOf(folder: string): LayerFinder {
 /** Asked at each use, because a store may be deleted while the process lives. */
 const holderOf = (layer: string): ImageStore | undefined => [...stores.values()].find((store) => store.hasLayer(layer));
 
-function readPart(store: ImageStore, digits: string, from: number, to: number): Uint8Array {
+function readPart(path: string, from: number, to: number): Uint8Array {
   const bytes = new Uint8Array(Math.max(0, to - from));
-  const file = openSync(store.fileOf(digits), 'r');
+  const file = openSync(path, 'r');
   try {
     return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
   } finally {
