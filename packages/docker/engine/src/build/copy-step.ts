@@ -134,7 +134,11 @@ function archiveOf(content: string): ReturnType<typeof readArchive> | undefined 
 
 /** Puts a file, or a folder with all that is in it, at a path. */
 export function place(space: FileSpace, node: SeenNode, target: string): string | undefined {
-  makeFolders(space, node.kind === 'folder' ? target : target.slice(0, target.lastIndexOf('/')));
+  makeFolders(space, target.slice(0, target.lastIndexOf('/')));
+  return placeInFolder(space, node, target);
+}
+
+function placeInFolder(space: FileSpace, node: SeenNode, target: string): string | undefined {
   switch (node.kind) {
     case 'link':
       if (space.readLink(target) !== undefined || space.stat(target) !== undefined) space.removeAll(target);
@@ -144,9 +148,10 @@ export function place(space: FileSpace, node: SeenNode, target: string): string 
       return refused ?? (space.stat(target)?.mode === node.mode ? undefined : space.setMode(target, node.mode));
     }
     case 'folder': {
+      if (space.stat(target) === undefined) space.makeFolder(target);
       for (const name of [...node.entries.keys()].sort()) {
         const inner = node.entries.get(name)!;
-        const refused = inner.kind === 'whiteout' ? undefined : place(space, inner, `${target}/${name}`);
+        const refused = inner.kind === 'whiteout' ? undefined : placeInFolder(space, inner, `${target}/${name}`);
         if (refused !== undefined) return refused;
       }
       return undefined;
