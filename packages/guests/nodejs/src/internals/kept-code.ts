@@ -10,6 +10,7 @@ import { crc32 } from 'node:zlib';
 declare const NETREEL_BUNDLE: string | undefined;
 
 const SUM_BYTES = 4;
+const SAVING_EVENTS = ['exit', 'netreel:save-code-cache'];
 
 /** Prints with NODE_DEBUG=netreel. */
 const log = debuglog('netreel');
@@ -26,8 +27,13 @@ export function scriptOf(text: string, filename: string): vm.Script {
   const cachedData = file === undefined ? undefined : read(file);
   const script = new vm.Script(text, { filename, ...(cachedData === undefined ? {} : { cachedData }) });
   const isKept = cachedData !== undefined && script.cachedDataRejected !== true;
-  // By then it holds the functions that programs needed.
-  if (file !== undefined && !isKept) process.once('exit', () => keep(file, script));
+  if (file === undefined || isKept) return script;
+  // By then it holds the functions that programs needed. Workers of searches and sweeps never exit by themselves.
+  const save = (): void => {
+    for (const event of SAVING_EVENTS) process.off(event, save);
+    keep(file, script);
+  };
+  for (const event of SAVING_EVENTS) process.on(event, save);
   return script;
 }
 
