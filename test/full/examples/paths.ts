@@ -56,13 +56,12 @@ const PATHS: Readonly<Record<string, (subject: Subject) => Promise<void>>> = {
   async 'processes'({ first, run, call }) {
     expectSame(outcomeOf(await call([...run, '--mode', 'processes'])), first);
   },
-  async 'sweep'({ first, text, run, call }) {
+  async 'sweep'({ first, run, call }) {
     const ended = await call([...run, '--sweep', 'point=1,2', '--parallel', '1'], { NODE_DEBUG: 'netreel' });
     const { runs } = outcomeOf<{ runs: Outcome[] }>(ended);
     expect(runs).toHaveLength(2);
     for (const each of runs) expectSame(each, first);
-    // Runs that measure the network share no start.
-    if (!/\{ (link|interface|tcp):/.test(text)) expect(ended.stderr).toContain('a run continued a start');
+    expect(ended.stderr).toContain('a run continued a start');
   },
   async 'worker'({ first, run, call }) {
     expectSame(outcomeOf(await call([...run, '--on', cluster.url('redis'), '--with-secrets'])), first);

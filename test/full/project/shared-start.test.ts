@@ -8,10 +8,22 @@ import { testImageStore } from '../../support/images/store.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
-const HOSTED = ['share: ./app', 'nginx'] as const;
-const REAL = ['images: real', 'test/busybox httpd -f -h /etc'] as const;
+/** Its link and its measure of calls have the start watched. */
+const HOSTED = [
+  'share: ./app\nunderlay: { links: [{ between: [host1, router], latency: 2ms }] }',
+  'nginx',
+  '/',
+  'served: { calls: { from: router }, take: p50 }',
+] as const;
+const REAL = ['images: real', 'test/busybox httpd -f -h /etc', '/hosts', ''] as const;
 
-async function project(keys: string, server: string, lasts = '1s'): Promise<ProjectFolder> {
+async function project(
+  keys: string,
+  server: string,
+  path: string,
+  measure: string,
+  lasts = '1s',
+): Promise<ProjectFolder> {
   const folder = new ProjectFolder(top, {
     'app/note': 'shared',
     'sweep.yaml': `hosts: 1
@@ -22,9 +34,10 @@ steps:
   - host1: docker run -d -p 80:80 ${server}
   - fault: { delay: "\${delay}" }
   - wait: 1s
-  - workload: { name: web, from: router, to: "http://host1/hosts", rate: "\${rate}", for: ${lasts} }
+  - workload: { name: web, from: router, to: "http://host1${path}", rate: "\${rate}", for: ${lasts} }
 measure:
   latency: { workload: web, take: p50 }
+  ${measure}
 `,
   });
   Object.assign(folder.env, { NETREEL_IMAGE_STORE: await testImageStore('busybox'), NODE_DEBUG: 'netreel' });
@@ -35,14 +48,15 @@ const RUN = 'run sweep.yaml --mode embedded --parallel 1 --json';
 
 it.each([HOSTED, REAL])(
   'gives the histories and measures of cold runs, with %s',
-  async (keys, server) => {
-    const folder = await project(keys, server);
+  async (keys, server, path, measure) => {
+    const folder = await project(keys, server, path, measure);
     const shared = await folder.netreel(RUN);
     expect(shared.stderr).toMatch(/held before step 2.*held before step 4.*continued a start.*continued a start/s);
     Object.assign(folder.env, { NETREEL_PROCESS_COPIES: 'off', NODE_DEBUG: undefined });
     const cold = await folder.netreel(RUN);
     const results = (text: string) => text.replace(/"wallMs":\d+|"run":"[^"]*"/g, '');
     expect(new Set(shared.stdout.match(/sha256:\w+/g)).size).toBe(4);
+    expect(shared.stdout).not.toContain('"missing"');
     expect(results(shared.stdout)).toBe(results(cold.stdout));
     const [, second] = [...shared.stdout.matchAll(/"run":"([^"]*)"/g)];
     expect(await folder.netreel(`verify ${second![1]!}`)).toMatchObject({ status: 0 });

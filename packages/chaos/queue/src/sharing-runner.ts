@@ -1,6 +1,6 @@
 // Hands the runs of a sweep to a runner in the order, and with the hints, that let them share their starts.
 
-import { measuresNetwork, readStoredScenario } from '@netreel/scenario';
+import { readStoredScenario } from '@netreel/scenario';
 import { type CopyTimes, StartPlan } from '@netreel/trials';
 import type { Scenario } from '@netreel/world';
 import type { Progress, RunResult, RunTask, ScenarioRunner } from './task.js';
@@ -38,9 +38,7 @@ export function sharingRunner(runner: ScenarioRunner, processes?: number): Scena
 
 function scenarioIn({ name, text, lab, mode }: RunTask): Scenario | undefined {
   try {
-    const scenario = { ...readStoredScenario(name, text, lab), lab };
-    // The network of a copy would be measured by a re-execution, which costs as much as a cold run.
-    return mode === 'embedded' && !measuresNetwork(scenario) ? scenario : undefined;
+    return mode === 'embedded' ? { ...readStoredScenario(name, text, lab), lab } : undefined;
   } catch {
     // The run meets the same error, and reports it.
     return undefined;

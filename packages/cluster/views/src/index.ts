@@ -75,7 +75,7 @@ export { type FreeWork, FreeWorkLog } from './measure/free-work.js';
 export { type Figures, type Measured, Measuring } from './measure/measuring.js';
 export { spanOfCheck, spanOfPhase } from './measure/availability-checks.js';
 export { FORMULA_NAMES, computedUnit } from './measure/computed.js';
-export { METERS, type SourceOf, isMetered } from './measure/meters.js';
+export { METERS, type SourceOf } from './measure/meters.js';
 export { namesMeasured } from './measure/skipped-packets.js';
 export { STATISTIC_NAMES, statisticNamed } from './measure/statistics.js';
 export { readQuantity, readUnit, rounded } from './measure/units.js';

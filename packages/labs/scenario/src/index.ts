@@ -94,7 +94,7 @@ export type { Backup } from './backup-shape.js';
 export { NOT_FOUND_LOG, PROJECT_COPIES, SCRIPT_LOG, enterProjectLine } from './compose/script-folder.js';
 export { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
 export { recordName } from './record-name.js';
-export { measuresNetwork, readLaterMeasures, readMeasures } from './measure/read.js';
+export { readLaterMeasures, readMeasures } from './measure/read.js';
 export { amountOf, valueBetween } from './bisection.js';
 export { isRamp } from './spelling.js';
 export {

@@ -12,7 +12,7 @@ const scenarioWith = (letters: string, keys = {}): Scenario =>
 
 it.each([
   ['name', { name: 'other' }, true],
-  ['measure', { measures: [{ name: 'p50' }] }, true],
+  ['measure', { measures: scenarioWith('ab', { measure: { took: { from: '0s', until: '1s' } } }).measures }, true],
   ['final check', { eventually: [{ name: 'converged' }] }, true],
   ['think time', { thinkTimeNs: 1 }, false],
   ['field that is new', { added: new Map([[1, 2]]) }, false],
@@ -21,6 +21,12 @@ it.each([
   const other = { ...past, ...change } as Scenario;
   expect(beginsWith(other, past, 1)).toBe(isSame);
   expect(beginningKeysOf(other)[1] === beginningKeysOf(past)[1]).toBe(isSame);
+});
+
+it('shares a start whose network is watched only among equal measures', () => {
+  const keyOf = (take: string) => beginningKeysOf(scenarioWith('ab', { measure: { calls: { calls: {}, take } } }))[1];
+  expect(keyOf('p50')).toBe(keyOf('p50'));
+  expect(keyOf('p50')).not.toBe(keyOf('p90'));
 });
 
 it('does not pause before a step that waits for background commands', () => {

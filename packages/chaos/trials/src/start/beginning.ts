@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { debuglog } from 'node:util';
 import type { WrittenStep } from '@netreel/schedules';
 import { NEVER, type SimTime, parseDuration } from '@netreel/sim';
+import { Measuring } from '@netreel/views';
 import { type Scenario, type Step, isWorkload } from '@netreel/world';
 import type { Job } from '../job.js';
 
@@ -47,8 +48,10 @@ export function setupKeyOf({ scenario, setupSteps }: Job): string {
  * step that waits for background commands has none, as it takes effect before it starts.
  */
 export function beginningKeysOf(scenario: Scenario): (string | undefined)[] {
+  // Meters of the network watch a start, so its runs must ask the same of them.
+  const watched = new Measuring(scenario).network.isWanted && [scenario.measures, scenario.availability];
   // A failed step ends only a run that has a workload.
-  const hash = createHash('sha256').update(textOf([settingsOf(scenario), scenario.steps.some(isWorkload)]));
+  const hash = createHash('sha256').update(textOf([settingsOf(scenario), watched, scenario.steps.some(isWorkload)]));
   const tests = scenario.steps.filter((step) => step.kind === 'command' && step.workload?.test !== undefined);
   const firstTest = tests.length === 0 ? Infinity : scenario.steps.indexOf(tests[0]!);
   return scenario.steps.map((step, index) => {

@@ -46,6 +46,14 @@ it.each([
   }
 });
 
+it('a start watches its links, so that its runs need no re-execution', () => {
+  const underlay = { links: [{ between: ['host1', 'router'], latency: '2ms' }] };
+  const source = sourceOf({ underlay, steps: STEPS.slice(0, 2), measure: { p50: { workload: 'web', take: 'p50' } } });
+  const lab = recordedLab();
+  lab.runTo(source, 1, NEVER);
+  expect(lab.record(source)?.measured?.figures).toMatchObject({ measures: [{ name: 'p50' }], ways: [{}, {}] });
+});
+
 it('the final reads of a started lab wait for a fault that comes after the last step', () => {
   const operations = { increment: 'redis-cli -h db incr n', read: 'redis-cli -h db incrby n 0' };
   const steps = [

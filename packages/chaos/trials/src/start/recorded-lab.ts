@@ -1,11 +1,18 @@
 // What a `LabProcess` does for recorded runs, and how a copy's history becomes a run.
 
 import { canFork, prepareFork } from '@netreel/guests';
-import { BufferedHistory, type HistoryBatch, type Recorder, type Simulated, type WatchedRun } from '@netreel/lab';
+import {
+  BufferedHistory,
+  type HistoryBatch,
+  type Recorder,
+  type Simulated,
+  type WatchedRun,
+  takeMeasures,
+} from '@netreel/lab';
 import { readStoredScenario } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
-import { type FreeWork, FreeWorkLog, Measuring } from '@netreel/views';
-import type { Ending, Scenario, StepResult } from '@netreel/world';
+import { FreeWorkLog, Measuring } from '@netreel/views';
+import type { CommitSink, Ending, Scenario, StepResult } from '@netreel/world';
 import { cpuMs } from '../cpu-time.js';
 import type { Report } from '../job.js';
 import { TrialRun } from '../trial.js';
@@ -29,10 +36,10 @@ export interface RecordedLab {
 /** A step has functions, which cannot pass between processes. */
 export type BareResult = Omit<StepResult, 'step'>;
 
-export interface RecordedCopy extends Omit<Simulated, 'results' | 'history'> {
+export interface RecordedCopy
+  extends Omit<Simulated, 'results' | 'history'>, Pick<WatchedRun, 'freeWork' | 'measured'> {
   readonly results: readonly BareResult[];
   readonly cpuTimeMs: number;
-  readonly freeWork?: FreeWork | undefined;
 }
 
 export const bareResultOf = (result: StepResult): BareResult => ({ ...result, ...{ step: undefined } });
@@ -48,6 +55,8 @@ export function recordedLab(): RecordedLab {
   let trial: TrialRun | undefined;
   let history: BufferedHistory;
   let log: FreeWorkLog | undefined;
+  /** Set if the nodes are watched. Other measures may differ from run to run, and are taken from the history. */
+  let watching: Measuring | undefined;
   let hasFailed = false;
   let batches: HistoryBatch[] | undefined;
   const read = ({ name, text, lab }: PortableScenario): Scenario => ({ ...readStoredScenario(name, text, lab), lab });
@@ -57,12 +66,16 @@ export function recordedLab(): RecordedLab {
       const since = cpuMs();
       if (trial === undefined) {
         history = new BufferedHistory(scenario.lab);
+        const measuring = new Measuring(scenario);
+        if (measuring.network.isWanted) watching = measuring;
+        const sink: CommitSink = (commit, node) => {
+          watching?.tap.see(commit, node);
+          history.sink(commit, node);
+        };
         // The checks are evaluated from the recorded history.
-        trial = new TrialRun(
-          { ...scenario, meanwhile: [], always: [], never: [], sometimes: [] },
-          { sink: history.sink },
-        );
-        if (new Measuring(scenario).lacksFreeWork) trial.maker.onFreeWork = log = new FreeWorkLog(scenario.lab);
+        trial = new TrialRun({ ...scenario, meanwhile: [], always: [], never: [], sometimes: [] }, { sink });
+        watching?.network.watch(trial.maker, trial.world);
+        if (measuring.lacksFreeWork) trial.maker.onFreeWork = log = new FreeWorkLog(scenario.lab);
         trial.operator.onResult = undefined;
         // A cold run reports a failure of the simulator.
         trial.maker.onFailure = () => void (hasFailed = true);
@@ -75,8 +88,12 @@ export function recordedLab(): RecordedLab {
       return cpuMs() - since;
     },
     record(source) {
-      const recorded = recordRest(trial!, history, read(source));
-      return hasFailed ? undefined : recorded && { ...recorded, freeWork: log?.work };
+      const scenario = read(source);
+      const recorded = recordRest(trial!, history, scenario);
+      if (hasFailed || recorded === undefined) return undefined;
+      if (watching === undefined) return { ...recorded, freeWork: log?.work };
+      watching.freeWork = log?.work;
+      return { ...recorded, measured: takeMeasures(watching, scenario, trial!.operator.results, recorded.until) };
     },
     nextBatch: () => (batches ??= history.take()).shift() ?? 'end',
   };

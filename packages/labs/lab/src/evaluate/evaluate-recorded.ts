@@ -43,6 +43,8 @@ export interface EndedRun extends Required<Pick<JudgedRun, 'results' | 'ending' 
   readonly hasAssertions?: boolean | undefined;
   /** It has watched the run. */
   readonly measuring?: Measuring | undefined;
+  /** From another process, which has watched the run. */
+  readonly measured?: Measured | undefined;
   readonly freeWork?: FreeWork | undefined;
 }
 
@@ -60,7 +62,7 @@ export async function evaluateRecorded(
   const isWhole = !hasEndedEarly(results, ofLab);
   if (isWhole && scenario.eventually?.some(asksForPackets) === true) ofLab.push(await evaluatePackets(journal, run));
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
-  const measured = isWhole ? await measure(scenario, ended, journal, run) : undefined;
+  const measured = isWhole ? (ended.measured ?? (await measure(scenario, ended, journal, run))) : undefined;
   const judged = evaluate(scenario, {
     ...ended,
     ofLab,

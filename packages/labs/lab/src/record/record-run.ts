@@ -6,6 +6,7 @@ import {
   type Check,
   type FreeWork,
   FreeWorkLog,
+  type Measured,
   Measuring,
   summariseFaults,
   verdictOfChecks,
@@ -74,6 +75,7 @@ export function runAndRecord(
 
 export interface WatchedRun extends Omit<Simulated, 'history'> {
   readonly measuring?: Measuring;
+  readonly measured?: Measured;
   readonly freeWork?: FreeWork | undefined;
   /** The scenario to judge, if the run has left out a part of its own, and a check for each such part. */
   readonly judged?: { readonly scenario: Scenario; readonly leftOut: readonly Check[] };

@@ -1,6 +1,6 @@
 // Reads the key `measure`.
 
-import { isMetered, namesMeasured, readQuantity } from '@netreel/views';
+import { namesMeasured, readQuantity } from '@netreel/views';
 import type { Measure, Quantity, Scenario } from '@netreel/world';
 import { type Path, checked, withoutUndefined } from '../checked.js';
 import type { ScenarioSource } from '../position.js';
@@ -60,9 +60,6 @@ export function withMeasures(scenario: Scenario, measures: readonly Measure[]): 
   );
   return { ...scenario, measures, lab: measured.length === 0 ? lab : { ...lab, measured } };
 }
-
-/** Whether a measure of the scenario needs the nodes to be watched from the start of the run. */
-export const measuresNetwork = ({ measures = [] }: Pick<Scenario, 'measures'>): boolean => measures.some(isMetered);
 
 function readMeasure(name: string, given: MeasureShape, names: MeasureNames): Measure {
   if (!/^\p{L}[\p{L}\p{M}\d_. -]{0,63}$/u.test(name)) {
