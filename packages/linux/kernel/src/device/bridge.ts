@@ -6,6 +6,7 @@ import { ETHERNET, ETHERTYPE, type Frame, type Mac, checkIpv4, checkIpv6, read16
 import type { Decider } from '../decider.js';
 import type { LinkRow, NetnsRow } from '../tables.js';
 import { NetDevice } from './device.js';
+import { Flood } from './flood.js';
 import { Unheard } from './unheard.js';
 
 /** A learned address that has not been seen for so long is forgotten (802.1D table 7-5). */
@@ -150,6 +151,7 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
     const source = ingress?.row;
     const deaf: LinkRow[] | undefined = Unheard.mayBe(frame) ? [] : undefined;
     let last: LinkRow | undefined;
+    let flood: Flood | undefined;
     for (let i = 0; i < ports.length; i++) {
       const port = ports[i]!;
       if (port === source || !port.up || !port.carrier) continue;
@@ -157,13 +159,13 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
         deaf.push(port);
         continue;
       }
-      if (last !== undefined) core.device(last.index)!.transmit(core.pool.copy(frame));
+      if (last !== undefined) flood = Flood.transmit(core, core.device(last.index)!, frame, flood);
       last = port;
     }
     const isHeard = deaf !== undefined && deaf.length > 0;
     if (isHeard) core.unheard.say(deaf, frame);
     if (upToo) {
-      if (last !== undefined) core.device(last.index)!.transmit(core.pool.copy(frame));
+      if (last !== undefined) Flood.transmit(core, core.device(last.index)!, frame, isHeard ? undefined : flood);
       this.receive(frame);
     } else if (last !== undefined) {
       core.device(last.index)!.transmit(frame);

@@ -31,9 +31,25 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
     else this.arriveAfter(frame, 0);
   }
 
+  /** Whether a frame would just be counted and cross, given that the link is up and has carrier. */
+  isPlainFor(frame: Frame): boolean {
+    const { core } = this;
+    return this.queue === undefined && core.crossing === undefined && core.tap === undefined && this.fits(frame);
+  }
+
+  /** Counts a frame as sent, and returns the other end. The caller keeps the frame, and delivers a copy there. */
+  transmitShared(frame: Frame): VethDevice {
+    this.sent(frame);
+    return this.otherEnd();
+  }
+
+  /** With carrier there is one. */
+  private otherEnd(): VethDevice {
+    return this.peer ??= this.core.device(this.row.peer) as VethDevice;
+  }
+
   private arriveAfter(frame: Frame, afterNs: number): void {
-    // With carrier there is a peer.
-    const peer = this.peer ??= this.core.device(this.row.peer) as VethDevice;
+    const peer = this.otherEnd();
     this.core.port.defer(VETH_DELAY_NS + afterNs, peer, frame);
     const { account } = frame;
     if (account === undefined) return;
