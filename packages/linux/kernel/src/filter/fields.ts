@@ -50,10 +50,12 @@ const READERS: Readonly<Record<FieldName, (passage: Passage) => Value>> = {
   'fib saddr mark iif oif': (passage) => linkBack(passage, passage.mark, true),
 };
 
+export const valueOf = (name: FieldName, passage: Passage): Value => READERS[name](passage);
+
 /** Reads the fields of a concatenation. */
 export function valuesOf(fields: readonly Field[], passage: Passage): Value[] {
   return fields.map(({ name, mask }) => {
-    const value = READERS[name](passage);
+    const value = valueOf(name, passage);
     return mask === undefined ? value : ((value as number) & mask) >>> 0;
   });
 }

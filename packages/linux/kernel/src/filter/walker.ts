@@ -7,6 +7,7 @@ import { ipsetHolds } from './ipset.js';
 import { holds } from './match.js';
 import { Meters } from './meters.js';
 import type { Passage } from './passage.js';
+import { INDEXED_RULES_MIN, RuleIndex, WALKS_BEFORE_INDEX } from './rule-index.js';
 import { setServiceClass } from './service-class.js';
 import type { ChainRow, MarkChange, MeterTest, RuleRow, Test } from './tables.js';
 import { PASSIVE_TARGETS } from './targets.js';
@@ -18,6 +19,8 @@ export class Walker {
   private meters: Meters | undefined = undefined;
   /** Whether all rules of a chain only log, count or return. */
   private passiveChains: Map<ChainRow, boolean> | undefined = undefined;
+  /** Of a long chain: its index, or how often it has been walked without one. */
+  private indexes: Map<ChainRow, RuleIndex | number> | undefined = undefined;
 
   constructor(
     private readonly core: KernelCore,
@@ -25,7 +28,7 @@ export class Walker {
   ) {}
 
   rulesChanged(): void {
-    this.passiveChains = undefined;
+    this.passiveChains = this.indexes = undefined;
   }
 
   /** Extends the packet's trail from its start to the rule or policy that decides. */
@@ -39,7 +42,9 @@ export class Walker {
   /** False if the packet returns from the chain. Chains do not call themselves: whoever writes rules sees to that. */
   private decides(chains: Chains, chain: ChainRow, passage: Passage): boolean {
     const { rules } = chain;
+    const index = rules.length < INDEXED_RULES_MIN ? undefined : this.indexOf(chain);
     for (let i = 0; i < rules.length; i++) {
+      if (index !== undefined && (i = index.next(i, passage)) === rules.length) break;
       const rule = rules[i]!;
       if (!this.matches(chain, rule, passage)) continue;
       passage.trail = passage.trail.next(chain, rule);
@@ -75,6 +80,14 @@ export class Walker {
       }
     }
     return false;
+  }
+
+  private indexOf(chain: ChainRow): RuleIndex | undefined {
+    const indexes = (this.indexes ??= new Map<ChainRow, RuleIndex | number>());
+    const known = indexes.get(chain) ?? 0;
+    if (typeof known !== 'number') return known;
+    indexes.set(chain, known < WALKS_BEFORE_INDEX ? known + 1 : new RuleIndex(chain.rules));
+    return undefined;
   }
 
   private matches(chain: ChainRow, rule: RuleRow, passage: Passage): boolean {
