@@ -21,6 +21,7 @@ import * as profile from './engines/profile.js';
 import * as releases from './engines/releases.js';
 import * as fold from './fold.js';
 import * as idMap from './id-map.js';
+import * as jsonRows from './json-rows.js';
 import * as lab from './lab.js';
 import * as labLinks from './lab-links.js';
 import * as labSites from './lab-sites.js';
@@ -71,7 +72,8 @@ export import RandomStream = random.RandomStream;
 export const { RANK, MAX_NODES } = agenda;
 export import Agenda = agenda.Agenda;
 export type { Handler, Ticket } from './agenda.js';
-export const { defineRecords, FIRST_RECORD_NUMBER } = schema;
+export const { defineRecords, shapeOf, FIRST_RECORD_NUMBER } = schema;
+export const { stringifyWithRows } = jsonRows;
 export type { RowField, RowShape } from './schema.js';
 export type { Json, FrameBytes, FieldValues, FieldKind, RecordShape, RecordTable, RecordOf, AnyRecord }
   from './schema.js';

@@ -47,6 +47,8 @@ export interface RecordShape {
   readonly fields: Readonly<Record<string, FieldKind>>;
   /** Of a message: its bulky `frame` or `json` field. A history may hold only the size and the digest of that. */
   readonly payload?: string;
+  /** The keys under which a `json` payload has lists of immutable objects. */
+  readonly rowKeys?: readonly string[];
   /** A `json` field whose list of immutable objects is written as messages, in the protobuf field `rows`. */
   readonly rows?: { readonly field: string; readonly shape: RowShape };
 }

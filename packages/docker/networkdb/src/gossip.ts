@@ -56,7 +56,8 @@ export class Gossip {
       },
       schedule: (at, handler, argument) => outside.schedule(at, this.due, { handler, argument }),
     };
-    this.memberList = new MemberList(host, tables, this.broadcasts, { appeared: (node) => this.appeared(node),
+    this.memberList = new MemberList(host, tables, this.broadcasts, {
+      appeared: (node, isBack) => this.appeared(node, isBack),
       vanished: (node, state) => this.vanished(node, state), accused: () => this.prober.judge(1) });
     this.prober = new Prober(host, tables, this.memberList);
     this.attachments = new Attachments(host, tables, this.broadcasts);
@@ -209,9 +210,9 @@ export class Gossip {
     this.reaper.note();
   }
 
-  /** What the host wrote counts again. */
-  private appeared(node: number): void {
-    for (const network of this.sharedWith(node)) this.host.networkChanged(network);
+  /** What the host wrote counts again. That of a newcomer has never been hidden. */
+  private appeared(node: number, isBack: boolean): void {
+    if (isBack) for (const network of this.sharedWith(node)) this.host.networkChanged(network);
     this.sync.with(node);
   }
 

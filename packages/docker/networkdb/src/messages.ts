@@ -4,6 +4,8 @@
 import { defineRecords, type RecordOf } from '@netreel/sim';
 import { ENTRY_SHAPE } from './events.js';
 
+const SYNCED_TABLES = { payload: 'tables', rowKeys: ['attachments', 'entries'] } as const;
+
 export const gossipMessages = defineRecords({
   /** Are you there? Answered with the same number. */
   ProbeSent: { number: 1210, fields: { probe: 'int' } },
@@ -35,8 +37,8 @@ export const gossipMessages = defineRecords({
    * know different things.
    */
   TableSyncAsked: { number: 1223, fields: { sync: 'int', networks: 'texts', digests: 'ints' } },
-  TableSyncAnswered: { number: 1224, fields: { sync: 'int', tables: 'json' }, payload: 'tables' },
-  TableSyncReturned: { number: 1225, fields: { tables: 'json' }, payload: 'tables' },
+  TableSyncAnswered: { number: 1224, fields: { sync: 'int', tables: 'json' }, ...SYNCED_TABLES },
+  TableSyncReturned: { number: 1225, fields: { tables: 'json' }, ...SYNCED_TABLES },
   /**
    * As many as a packet holds: `nodes[0]` is on `networks[0]` from now on, its tunnel ending at `vteps[0]`, or is not
    * any more (`joined[0]` 1 or 0); and so on.

@@ -39,6 +39,8 @@ export class GossipBench {
   /** None, unless the hosts are a swarm. */
   managers: readonly number[] = [];
   readonly sent: { readonly source: number; readonly target: number; readonly message: GossipMessage }[] = [];
+  /** How often a host was told to go through all entries of a network again. */
+  revisions = 0;
   private readonly nodes: readonly NodeSpec[];
   private readonly agenda = new Agenda();
   private sequence = 0;
@@ -124,7 +126,7 @@ export class GossipBench {
       isWithoutFaults: () => this.line.calm,
       entryChanged: () => undefined,
       peerJoined: () => undefined,
-      networkChanged: () => undefined,
+      networkChanged: () => this.revisions++,
       now: () => this.now,
       schedule: (at, handler, argument) => this.agenda.push(at, RANK.timer, 0, this.sequence++, handler, argument, 0,
         0),

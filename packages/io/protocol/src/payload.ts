@@ -1,7 +1,7 @@
 // Payloads: the bulky field of an envelope, such as its frame. A record holds the size and the digest of its payload.
 // The bytes follow from the run's inputs, so a commit may carry them or not.
 
-import type { AnyRecord, FrameBytes, RecordShape } from '@netreel/sim';
+import { type AnyRecord, type FrameBytes, type RecordShape, stringifyWithRows } from '@netreel/sim';
 import { Frame } from '@netreel/wire';
 import { Flaw } from './fields.js';
 import { xxh32 } from './xxh32.js';
@@ -11,13 +11,13 @@ const PAYLOAD_BYTES_MIN = 32;
 const NO_BYTES = new Uint8Array(0);
 
 /** The payload of a body; undefined if it has none. */
-export function payloadOf(body: AnyRecord, { payload: field, fields }: RecordShape): FrameBytes | undefined {
+export function payloadOf(body: AnyRecord, { payload: field, fields, rowKeys }: RecordShape): FrameBytes | undefined {
   if (field === undefined) return undefined;
   const value: unknown = body[field as keyof AnyRecord];
   const bytes =
     value instanceof Frame || fields[field] === 'frame'
       ? (value as FrameBytes)
-      : rangeOf(Buffer.from(JSON.stringify(value)));
+      : rangeOf(Buffer.from(stringifyWithRows(value, rowKeys)));
   return bytes.end - bytes.start < PAYLOAD_BYTES_MIN ? undefined : bytes;
 }
 

@@ -2,12 +2,11 @@
 // scrambled and summed with a key that no container is given. That is no cipher.
 
 import { bytesOf, textOf } from '@netreel/process';
-import { type LabSpec, hexId } from '@netreel/sim';
+import { type LabSpec, hexId, shapeOf, stringifyWithRows } from '@netreel/sim';
 import { parseJson } from '@netreel/text';
 import { concatBytes, read32, write32 } from '@netreel/wire';
 import { GOSSIP_PORT, channelOf } from './channel.js';
 import { type AddressedMessage, checkedMessage } from './message.js';
-import { messageJson } from './message-json.js';
 import { keepSent, takeSent } from './sent-messages.js';
 
 const HEADER_BYTES = 8;
@@ -25,13 +24,17 @@ export class MessageCodec {
 
   /** Nobody may change the result. */
   encode(message: AddressedMessage): Uint8Array {
-    const bytes = this.sealed(messageJson(BLANK_HEADER, message));
-    if (channelOf(message.body.type).port === GOSSIP_PORT) keepSent(this.key, bytes, message);
+    const { from, to, body } = message;
+    const bytes = this.seal(stringifyWithRows([from, to, body], shapeOf(body.type)?.rowKeys));
+    if (channelOf(body.type).port === GOSSIP_PORT) keepSent(this.key, bytes, message);
     return bytes;
   }
 
   seal(text: string): Uint8Array {
-    return this.sealed(bytesOf(BLANK_HEADER + text));
+    const bytes = bytesOf(BLANK_HEADER + text);
+    write32(bytes, 0, bytes.length - HEADER_BYTES);
+    write32(bytes, 4, scramble(bytes, this.key, true));
+    return bytes;
   }
 
   /** Undefined unless the bytes are one valid message of the channel with this port. May change the bytes. */
@@ -40,12 +43,6 @@ export class MessageCodec {
     if (sent !== undefined) return checkedMessage([sent.from, sent.to, sent.body], this.lab.nodes, port);
     if (scramble(bytes, this.key, false) !== read32(bytes, 4)) return undefined;
     return checkedMessage(parseJson(textOf(bytes.subarray(HEADER_BYTES))), this.lab.nodes, port);
-  }
-
-  private sealed(bytes: Uint8Array): Uint8Array {
-    write32(bytes, 0, bytes.length - HEADER_BYTES);
-    write32(bytes, 4, scramble(bytes, this.key, true));
-    return bytes;
   }
 }
 

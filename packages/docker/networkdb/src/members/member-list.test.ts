@@ -1,3 +1,5 @@
+import { SECOND } from '@netreel/sim';
+import { GossipBench, vtepOf } from '../../test/gossip-bench.js';
 import { Broadcasts, NAMED } from '../broadcasts.js';
 import { evolveGossip } from '../evolve.js';
 import type { GossipHost } from '../host.js';
@@ -20,4 +22,19 @@ it.each([5, 300])('each of %i hosts that share their members lists all others, a
   expect([...middle!.list.others('alive', 'suspect')]).toEqual(but(2));
   expect([...first!.list.others('alive')]).toEqual(but(0));
   expect([...last!.list.others('alive')]).toEqual(but(count - 1));
+});
+
+it('the entries of a network are revised for a host that comes back, and not for a newcomer', () => {
+  const bench = new GossipBench(2);
+  bench.join(0);
+  bench.run(SECOND);
+  const gossip = bench.gossip(0);
+  const node = 2;
+  const attachment = { networks: ['ov'], nodes: [node], vteps: [vtepOf(node)], lamports: [1], joined: [1] };
+  gossip.onMessage(1, { type: 'NetworkAttachmentsSent', ...attachment });
+  gossip.onMessage(1, { type: 'MemberAliveSent', node, incarnation: 1 });
+  expect(bench.revisions).toBe(0);
+  gossip.onMessage(1, { type: 'MemberDeadSent', node, incarnation: 1, from: 1 });
+  gossip.onMessage(1, { type: 'MemberAliveSent', node, incarnation: 2 });
+  expect(bench.revisions).toBe(2);
 });

@@ -28,7 +28,8 @@ const sortedMembers = new WeakMap<GossipTables['members'], ByState>();
 
 /** What follows when a host comes or goes. */
 export interface MemberListCallbacks {
-  appeared(node: number): void;
+  /** `isBack`: it was known as dead or left. */
+  appeared(node: number, isBack: boolean): void;
   /** `state`: dead or left. */
   vanished(node: number, state: MemberState): void;
   /** Others take this host for gone. */
@@ -113,7 +114,7 @@ export class MemberList {
     this.change(node, 'alive', incarnation);
     this.queue.add({ name: `member/${node}`, sizeBytes: BROADCAST_BYTES, message: { type: 'MemberAliveSent', node,
       incarnation } });
-    if (known === undefined || isGone(known)) this.reactions.appeared(node);
+    if (known === undefined || isGone(known)) this.reactions.appeared(node, known !== undefined);
   }
 
   suspect(node: number, incarnation: number, from: number): void {

@@ -23,8 +23,9 @@ type AttachmentsSent = Extract<GossipMessage, { type: 'NetworkAttachmentsSent' }
 /** What packets to any host carry. */
 export type AttachmentBroadcast = GossipMessage | AttachmentRecord;
 
-/** Hosts of one process share the row of an attachment, and through it the broadcast. */
+/** Hosts of one process share the row of an attachment, and through it the broadcast and what a sync sends. */
 const broadcasts = new WeakMap<PeerRow, Broadcast<AttachmentRecord>>();
+const sentRows = new WeakMap<PeerRow, SentAttachment>();
 
 export class Attachments {
   private readonly floor: number;
@@ -169,6 +170,9 @@ export function attachmentsMessage(reported: readonly AttachmentRecord[]): Attac
     lamports: reported.map(({ lamport }) => lamport), joined: reported.map(({ joined }) => (joined ? 1 : 0)) };
 }
 
-function asSent(network: string, { node, address, lamport, joined, leftAt }: PeerRow): SentAttachment {
-  return { network, node, vtep: address, lamport, joined, leftAt };
+function asSent(network: string, row: PeerRow): SentAttachment {
+  const { node, address, lamport, joined, leftAt } = row;
+  let sent = sentRows.get(row);
+  if (sent?.network !== network) sentRows.set(row, sent = { network, node, vtep: address, lamport, joined, leftAt });
+  return sent;
 }
