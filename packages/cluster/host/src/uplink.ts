@@ -69,11 +69,6 @@ export class Uplink {
 
   /** A frame leaves the NIC after `waitNs` in its queue. Owns the frame. */
   frame(frame: Frame, waitNs: number): void {
-    if (frame.segments > 1 && this.faults.rules.size > 0) {
-      // Faults befall single segments.
-      for (const segment of splitTrain(frame, this.pool)) this.frame(segment, waitNs);
-      return;
-    }
     const port = this.fabric.targetOf(frame);
     const known = port?.node;
     if (known !== undefined && known !== this.machine.index) {
@@ -248,8 +243,16 @@ export class Uplink {
   private tried(target: number, body: AnyRecord, waitNs: number, leg: Leg | undefined): void {
     const { nodes } = this.machine.lab;
     const { frame } = body as { frame?: unknown };
+    const sender = nodes[leg?.origin ?? this.machine.index]!.name;
+    const receiver = nodes[target]!.name;
+    if (frame instanceof Frame && frame.segments > 1 && this.faults.isAnyBetween(sender, receiver)) {
+      // Faults befall single segments, and their acknowledgments.
+      const { transit } = body as FrameCrossed;
+      for (const segment of splitTrain(frame, this.pool)) this.tried(target, crossing(segment, transit), waitNs, leg);
+      return;
+    }
     const traffic = new Traffic(body, frame instanceof Frame ? frame : undefined, this.tunnelPort());
-    const fate = this.faults.onUnderlay(nodes[target]!.name, traffic, leg && nodes[leg.origin]!.name, leg?.nics);
+    const fate = this.faults.onUnderlay(receiver, traffic, sender, leg?.nics);
     if (fate === undefined) {
       this.send(target, body, waitNs, leg);
       return;

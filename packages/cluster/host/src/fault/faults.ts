@@ -155,6 +155,11 @@ export class Faults {
     }
   }
 
+  /** Whether a rule is about either direction between two nodes, or about one of the two machines. */
+  isAnyBetween(one: string, other: string): boolean {
+    return [...this.rules.values()].some((rule) => isOnPath(rule, one, other) || isOnPath(rule, other, one));
+  }
+
   /** What becomes of a message on the underlay; undefined when no rule is for this path. */
   onUnderlay(target: string, traffic: Traffic, sender = this.machine.name, nics = FIRST_NICS): Fate | undefined {
     return this.fateOn(sender === this.machine.name ? target : `${sender}>${target}`, [sender, target],
