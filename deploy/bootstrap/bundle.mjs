@@ -165,10 +165,8 @@ async function startEsbuild() {
 /** Writes `dist` anew, unless it is made of today's sources already. The caller holds the set-up's lock. */
 export async function bundle() {
   const { build, transform, stop } = await startEsbuild();
-  const { archiveName, buildSources, checkedOut, hashSources, layerDigests, packBuild } = await loadProductParts(
-    build,
-    FROM_SOURCES,
-  );
+  const { archiveName, buildSources, checkedOut, hashSources, layerDigests, packBuild, schemaVersion } =
+    await loadProductParts(build, FROM_SOURCES);
   const buildHash = hashSources(root);
   const commit = checkedOut(root) ?? '';
   const stamp = [buildHash, commit, readFileSync(join(root, 'netreel'))].join('\n');
@@ -199,6 +197,7 @@ export async function bundle() {
     define: {
       NETREEL_BUNDLE: JSON.stringify(buildHash),
       NETREEL_COMMIT: JSON.stringify(commit),
+      NETREEL_SCHEMA: JSON.stringify(schemaVersion()),
       NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())),
     },
   });

@@ -57,11 +57,11 @@ const originOf = (room, name) => originsOf(room).get(name) ?? `${room}/index`;
 export function withoutIndexes(text) {
   return packageImports.replace(
     text,
-    /^import \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm,
-    (statement, names, room) =>
+    /^(import|export) \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm,
+    (statement, keyword, names, room) =>
       words(names)
         .filter((name) => !name.startsWith('type '))
-        .map((name) => `import { ${name} } from '@netreel/${originOf(room, name.split(' ')[0])}';`)
+        .map((name) => `${keyword} { ${name} } from '@netreel/${originOf(room, name.split(' ')[0])}';`)
         .join(' ') + statement.replace(/[^\n]/g, ''),
   );
 }

@@ -7,6 +7,7 @@ import { root } from './places.mjs';
 
 const PARTS = `
   export { buildSources, hashSources } from './io/runtime/src/build.js';
+  export { schemaVersion } from './io/protocol/src/version.js';
   export { archiveName, packBuild } from './labs/kept-builds/src/archive.js';
   export { checkedOut } from './labs/lab/src/commit.js';
   export { layerDigests } from './docker/engine/src/image/layers.js';

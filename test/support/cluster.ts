@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, statSync, truncateSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type LabProcesses, type ProcessRunOptions, type RecordedRun, conductProcesses, createRun, readRun,
-  runEmbedded } from '@netreel/lab';
+import { type LabProcesses, type ProcessRunOptions, type RecordedRun, askForFreeWork, conductProcesses, createRun,
+  readRun, runEmbedded } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
 import { type RunningServer, type ServerKind, findServer, memoryJournal, redisJournal,
   startServer } from '@netreel/runtime';
@@ -94,6 +94,8 @@ export interface Processed {
   readonly results: readonly StepResult[];
   readonly notices: readonly string[];
   readonly ending: string;
+  /** As the agents have reported it. */
+  readonly freeWork: readonly unknown[] | undefined;
   /** By node: how many commits the journal has. */
   readonly commits: readonly number[];
 }
@@ -130,7 +132,7 @@ export async function runProcesses(file: string, folder: string, cluster: Cluste
   const natsUrl = relay === undefined ? cluster.url('nats') : `nats://127.0.0.1:${relay.port}`;
   const actions: unknown[] = [];
   try {
-    const manifest = await createRun(journal, scenario, text, 'processes', new Date());
+    const manifest = await createRun(journal, scenario, text, 'processes', new Date(), askForFreeWork(scenario));
     const results: StepResult[] = [];
     const notices: string[] = [];
     let lab: LabProcesses | undefined;
@@ -152,7 +154,8 @@ export async function runProcesses(file: string, folder: string, cluster: Cluste
     }, (processes) => { lab = processes; });
     await Promise.all(actions);
     const run = await readRun(journal, manifest.run);
-    return { run, results, notices, ending: conducted.ending, commits: run.histories.map((commits) => commits.length) };
+    const { ending, freeWork } = conducted;
+    return { run, results, notices, ending, freeWork, commits: run.histories.map((commits) => commits.length) };
   } finally {
     relay?.close();
     await journal.close();

@@ -19,9 +19,9 @@ void serveConductor(loadConfig, {
   },
   onWait: (wait) => print({ waits: wait?.reason ?? '', cause: wait?.cause }),
   onRestart: (reason) => print({ anew: reason }),
-  conclude: async (context, operator, ending, { until, windows, grants, records, frames, repeats }) => {
+  conclude: async (context, operator, ending, { until, windows, grants, records, frames, repeats, freeWork }) => {
     operator.abandon(until);
-    const ended = { ending, until, windows, grants, records, frames, repeats };
+    const ended = { ending, until, windows, grants, records, frames, repeats, freeWork };
     print({ ended });
     if (!context.config.givesVerdict) return undefined;
     return (await import('./verdict.js')).storeVerdict(context, operator, ended);

@@ -23,9 +23,11 @@ const serve = (): Promise<void> => serveNodes('host-agent', loadConfig, (log) =>
     learn: (commit) => cutOffs.learn(commit),
     outside,
     endings: (node) => maker.endings(node),
+    freeWork: (node) => maker.freeWorkOf(node),
     hasThreads: () => !canFork(guests.runtimes),
   };
 }, historyCodec, async (context) => {
+  maker.notesFreeWork = context.manifest.reportsFreeWork === true;
   await fetchImages(context);
   return clientsOf(context, maker);
 });

@@ -1,7 +1,18 @@
 // The bundled command keeps the code that V8 made of it beside itself. Nobody may notice but by the time it takes.
 
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
+import { itInRelease } from '../../support/extent.js';
 import { netreel, ROOT, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();
@@ -90,4 +101,45 @@ it('is kept whole by several that start at once, and for each choice of flags', 
   await help();
   expect(files()).toEqual(first);
   expect(existsSync(join(folder, 'home'))).toBe(false);
+});
+
+it('removes the oldest code of other flags and versions that would outgrow the installation', async () => {
+  const plant = (name: string, megabytes: number, writtenS: number): void => {
+    mkdirSync(join(kept, name), { recursive: true });
+    writeFileSync(join(kept, name, 'code-main.js'), '');
+    truncateSync(join(kept, name, 'code-main.js'), megabytes * 2 ** 20);
+    utimesSync(join(kept, name), writtenS, writtenS);
+  };
+  plant('newer', 10, 3);
+  plant('large', 200, 2);
+  plant('older', 10, 1);
+  await help();
+  expect(readdirSync(kept).sort()).toEqual(['newer', expect.stringContaining(process.version)]);
+});
+
+/** Runs a command on a short scenario, and returns the names of the files that have compiled code. */
+async function keptAfter(command: string, scenario: object, ...options: string[]): Promise<string[]> {
+  const file = join(folder, 'short.yaml');
+  writeFileSync(file, JSON.stringify({ hosts: 1, ...scenario }));
+  const ended = await netreel([command, file, ...options], { home: join(folder, 'runs-home'), root, isCold: true });
+  expect(ended).toMatchObject({ status: 0 });
+  return [...files().keys()].map((path) => basename(path));
+}
+
+it('the workers of a sweep, which are killed, keep their code, and share that of the command', async () => {
+  const sweep = { sweep: { word: ['a', 'b'] }, steps: [{ host1: 'echo ${word}' }] };
+  const names = await keptAfter('run', sweep, '--parallel', '1');
+  expect(names).toContain('code-job-main.js');
+  expect(names).toHaveLength(new Set(names).size);
+});
+
+itInRelease('the workers of a search keep code that their successors can use', async () => {
+  const search = { hosts: 2, steps: [{ host1: 'echo a' }, { wait: '5s' }] };
+  const explore = () => keptAfter('explore', search, '--runs', '8', '--parallel', '2');
+  expect(await explore()).toContainEqual(expect.stringMatching(/^code-search-(process|thread)\.js$/));
+  // Workers that start at once may overwrite each other's entries.
+  await explore();
+  const before = files();
+  await explore();
+  expect([...files()].filter(([path, bytes]) => !before.get(path)?.equals(bytes)).map(([path]) => path)).toEqual([]);
 });

@@ -78,3 +78,11 @@ it('a lab loads the HTML parser without the libraries for a DOM', () => {
   const packages = new Set(files.map(packageOf));
   expect([...packages].filter((name) => /^(htmlparser2|dom)/.test(name))).toEqual(['htmlparser2']);
 });
+
+it('a plain run loads nothing for registries, agents, live labs or the search for causes', () => {
+  const images = 'packages/guests/images/src/index.ts';
+  const files = loadedBy([BEGIN, PROGRAM, command('masking'), images, command('experiment/run')])
+    .flatMap(({ inputs }) => Object.keys(inputs));
+  const unneeded = ['https-proxy-agent', 'pino', 'docker-socket', 'native', 'observe', 'outside'];
+  expect(files.filter((file) => unneeded.includes(packageOf(file)) || file.includes('reach/src/explain/'))).toEqual([]);
+});

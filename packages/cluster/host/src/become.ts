@@ -8,6 +8,7 @@ import { Frame, FramePool } from '@netreel/wire';
 import type { ActivityObserver, FileUseObserver, FreeWorkObserver, RefusedWriteObserver } from './fault/activity.js';
 import type { StormObserver } from './fault/storms.js';
 import type { FaultMetObserver } from './fault/rule.js';
+import { type FreeWorkNote, FreeWorkNotes } from './free-work-notes.js';
 import type { Guests } from './guests.js';
 import type { HostNode } from './host.js';
 import type { OutsideNews, TellOutside } from './outside/news.js';
@@ -16,6 +17,9 @@ import { PoweredHost } from './power.js';
 import { RouterNode } from './router-node.js';
 
 export type LiveNode = HostNode | OverlayNode | RouterNode;
+
+/** Shared among a lab's nodes. It bounds the messages that carry the notes to about 10 MB. */
+const NOTES_MAX = 200_000;
 
 /** Makes nodes for one process: they share one pool of frames, so that a frame passes between them without a copy. */
 export class NodeMaker {
@@ -30,6 +34,10 @@ export class NodeMaker {
   /** What leaves a node for real programs; while a run is executed again nobody is there to hear it. */
   onOutside: ((node: number, news: OutsideNews) => void) | undefined;
 
+  /** Whether the hosts that are made from now on note their free work, for `freeWorkOf`. */
+  notesFreeWork = false;
+
+  private readonly freeWork = new Map<number, FreeWorkNotes>();
   private readonly powered: PoweredHost[] = [];
   private observer: ActivityObserver | undefined = undefined;
   private metObserver: FaultMetObserver | undefined = undefined;
@@ -80,6 +88,11 @@ export class NodeMaker {
     node.faults.onMet = (ruleId) => this.noteMet(ruleId);
     machine.become(powered ?? node);
     this.nodes.set(machine.index, node);
+    if (this.notesFreeWork && powered !== undefined) {
+      const notes = new FreeWorkNotes(Math.ceil(NOTES_MAX / machine.lab.nodes.length));
+      this.freeWork.set(machine.index, notes);
+      powered.programs.observeFreeWork(notes);
+    }
     return node;
   }
 
@@ -98,6 +111,11 @@ export class NodeMaker {
     return node instanceof RouterNode ? closed : [...closed,
       ...node.interfaces.open().map((lease) => ({ type: 'InterfacesReturned', lease })),
       ...node.realPrograms.open().map((program) => ({ type: 'ProgramEnded', program, status: 137 }))];
+  }
+
+  /** Undefined if some of the node's free work was not noted. Only a host has any. */
+  freeWorkOf(index: number): readonly FreeWorkNote[] | undefined {
+    return this.freeWork.get(index)?.notes;
   }
 
   /** The envelope has been written and goes on as bytes: its frame's buffer is free again. */

@@ -24,6 +24,7 @@ export { describeTarget, targetsOf } from './fault/targets.js';
 export { CLUSTER_PORT, type SwarmAddresses, addressesOf } from '@netreel/swarm';
 export { GOSSIP_PORT, channelOf } from './control/channel.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
+export { type FreeWorkNote, replayFreeWork } from './free-work-notes.js';
 export { type Activity, type ActivityObserver, type FileUse, pathInContainer } from './fault/activity.js';
 export { STRUCK_SUFFIX } from './records.js';
 export { declarationOf, hasTrait, isAboutTraffic, strikesAlways } from './fault/effects/all.js';

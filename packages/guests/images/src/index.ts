@@ -14,4 +14,4 @@ export type { ImageOffer } from './transfer.js';
 /** Everything that reads, fills or empties a store. */
 export const loadStoreCode = (): Promise<typeof import('./store-code.js')> => import('./store-code.js');
 export const loadEngineSearch = (): Promise<typeof import('./engine/search.js')> => import('./engine/search.js');
-export { retryAfterMs } from './registry/retry.js';
+export { retryAfterMs } from './registry/retry-after.js';

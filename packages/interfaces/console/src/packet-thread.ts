@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
+import { saveCodeCache } from '@netreel/errors';
 import {
   Follower,
   type JournalChoice,
@@ -52,6 +53,7 @@ void withRun(
   async (journal, run) => {
     refusal = refusalOf(journal, run);
     await mustBeSameNode(journal, await manifestOf(journal, run));
+    saveCodeCache();
     if ('links' in order) return answerLinks(port, journal, run, order.links.lab);
     if ('lab' in order) {
       const follower = await Follower.open(journal, order.lab);

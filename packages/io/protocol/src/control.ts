@@ -52,12 +52,13 @@ export const controlMessages = defineRecords({
   },
   /**
    * Node: its last window was [from, until), both 0 before the first. `endings`: the inputs that end its connections
-   * with real programs, which have not outlived the previous conductor. The rest is as in Done.
+   * with real programs, which have not outlived the previous conductor. `freeWork`: its work that took no virtual time,
+   * or null if that was not noted. The rest is as in Done.
    */
   Located: {
     number: 356,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', nextAt: 'ns', sent: 'ints', commits: 'int',
-      chain: 'text', machine: 'text', endings: 'json' },
+      chain: 'text', machine: 'text', endings: 'json', freeWork: 'json' },
   },
   /** Node: its history ends with `commits`, before what the conductor was told of: a store lost the rest. */
   Lost: { number: 357, fields: { node: 'text', window: 'int', commits: 'int' } },

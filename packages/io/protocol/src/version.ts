@@ -10,8 +10,12 @@ import { rooms } from './rooms.js';
 export const SCHEMA_GENERATIONS: readonly string[] = ['v1', 'v2', 'v3', 'v4', 'v5', 'v6', 'v7', 'v8', 'v9', 'v10',
   'v11'];
 
+/** Put in by the bundler, which saves each run the writing of the schema. */
+declare const NETREEL_SCHEMA: string | undefined;
+
 /** `v11-` and eight digits that depend on every table. */
 export function schemaVersion(): string {
+  if (typeof NETREEL_SCHEMA !== 'undefined') return NETREEL_SCHEMA;
   const hash = createHash('sha256');
   // What the conductor says is no history.
   const files = [...protoFiles(rooms, controlMessages)].filter(([name]) => !name.endsWith('control.proto'));

@@ -83,7 +83,7 @@ export const skipText = ({ skipped }: Pick<StepResult, 'skipped'>): string =>
   skipped === undefined ? '' : `a stand-in did not run ${skipped.join(', ')}`;
 
 /** One line that names a step: its title, or its command. */
-export function nameOf({ step }: Pick<StepResult, 'step'>): string {
+export function stepNameOf({ step }: Pick<StepResult, 'step'>): string {
   if (step.title !== '') return String(step.title);
   switch (step.kind) {
     case 'command': return step.workload === undefined ? step.label ?? `${step.host}: ${step.command}`

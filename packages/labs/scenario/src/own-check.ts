@@ -4,18 +4,13 @@
 import { createRequire } from 'node:module';
 import { posix } from 'node:path';
 import { compileFunction } from 'node:vm';
-import * as host from '@netreel/host';
-import * as sim from '@netreel/sim';
-import * as views from '@netreel/views';
 import type { Model } from '@netreel/checkers';
-import type { LabCheck, LabFold } from '@netreel/views';
-import * as world from '@netreel/world';
+import { type Complaint as FoundComplaint, type LabCheck, type LabFold, withoutNumbers } from '@netreel/views';
+import type { OwnCode } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
 import { compiled, resolveImport } from './check-imports.js';
 
-/** What checks may import: the bundled command has no packages that a path would lead to. */
-const PACKAGES: Readonly<Record<string, unknown>> = { '@netreel/host': host, '@netreel/sim': sim,
-  '@netreel/views': views, '@netreel/world': world };
+const loadPackages = () => (require('./check-packages.js') as typeof import('./check-packages.js')).PACKAGES;
 
 type Complaint = (lab: LabFold) => string | undefined;
 
@@ -23,7 +18,7 @@ type Complaint = (lab: LabFold) => string | undefined;
 export const isCheckFile = (path: string): boolean => /.\.[mc]?[jt]s$/.test(path);
 
 /** `name`: `FILE.ts`, or `FILE.ts#EXPORT` where a file has several. */
-export function ownCheck({ name, source, imports }: world.OwnCode, withinNs: number): LabCheck {
+export function ownCheck({ name, source, imports }: OwnCode, withinNs: number): LabCheck {
   const [file = name, wanted] = name.split('#');
   const exported = load(file, source, imports);
   const functions = Object.keys(exported).filter((key) => typeof exported[key] === 'function');
@@ -37,7 +32,7 @@ export function ownCheck({ name, source, imports }: world.OwnCode, withinNs: num
 }
 
 /** A workload's model. `name`: `FILE`, which exports `initial` and `step`, or `FILE#EXPORT` for an object with them. */
-export function ownModel({ name, source, imports }: world.OwnCode): Model {
+export function ownModel({ name, source, imports }: OwnCode): Model {
   const [file = name, wanted] = name.split('#');
   const exported = load(file, source, imports);
   const found = wanted === undefined ? exported['default'] ?? exported : exported[wanted];
@@ -48,7 +43,7 @@ export function ownModel({ name, source, imports }: world.OwnCode): Model {
   return model as Model;
 }
 
-function load(file: string, source: string, imports: world.OwnCode['imports']): Record<string, unknown> {
+function load(file: string, source: string, imports: OwnCode['imports']): Record<string, unknown> {
   const files = new Map(Object.entries({ ...imports, [posix.normalize(file)]: source }));
   const modules = new Map<string, { exports: Record<string, unknown> }>();
   const exportsOf = (path: string): Record<string, unknown> => {
@@ -59,7 +54,7 @@ function load(file: string, source: string, imports: world.OwnCode['imports']): 
     compileFunction(compiled(path, files.get(path)!), ['module', 'exports', 'require'], { filename: path })(loaded,
       loaded.exports, (name: string): unknown => {
         const own = resolveImport(path, name, (each) => files.has(each));
-        return own === undefined ? PACKAGES[name] ?? moduleOfNode(name) : exportsOf(own);
+        return own === undefined ? loadPackages()[name] ?? moduleOfNode(name) : exportsOf(own);
       });
     return loaded.exports;
   };
@@ -77,17 +72,17 @@ function moduleOfNode(name: string): unknown {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
     throw new Error(`${name} cannot be imported; a check has its own files, the modules of Node.js, and ${
-      Object.keys(PACKAGES).join(', ')}`);
+      Object.keys(loadPackages()).join(', ')}`);
   }
 }
 
 /** The manual asks a check to begin its message with the kind of trouble, and a colon. */
-function complained(name: string, complaint: Complaint, fold: LabFold): views.Complaint | undefined {
+function complained(name: string, complaint: Complaint, fold: LabFold): FoundComplaint | undefined {
   try {
     const said = complaint(fold);
     if (said === undefined || said === '') return undefined;
     const detail = String(said);
-    return { cause: { id: 'own check', signature: views.withoutNumbers(detail.split(':')[0]!) }, detail };
+    return { cause: { id: 'own check', signature: withoutNumbers(detail.split(':')[0]!) }, detail };
   } catch (error) {
     throw new UserError(EXIT.wrong, `the check ${name} broke off: ${(error as Error).message}`);
   }

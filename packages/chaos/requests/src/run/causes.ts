@@ -4,12 +4,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Outcome, type Paths, netreelLine, runWords } from '@netreel/lab';
 import { fileJournal } from '@netreel/runtime';
-import { CAUSE_BUDGET_MS, type Proof, causeChoiceOf, proveCauses, proveCausesFully } from '@netreel/trials';
+import { CAUSE_BUDGET_MS, type Proof, causeChoiceOf } from '@netreel/trials';
 import { conclusionOf } from '@netreel/views';
 import type { Scenario } from '@netreel/world';
 import type { RequestContext } from '../context.js';
 import type { RunRequest } from './request.js';
-import { failsInTime, withTimelines } from './timelines.js';
 
 /** A run is executed again for its timelines if it has taken less than this part of the budget. */
 const TIMELINES_SHARE = 3;
@@ -31,6 +30,7 @@ export async function withRequestedCauses(
   const budget = { cpuMs: request.on === undefined ? CAUSE_BUDGET_MS : 0, runWallMs: outcome.wallMs };
   let explained = outcome;
   try {
+    const { failsInTime, proveCauses, proveCausesFully, withTimelines } = await import('./cause-code.js');
     const [{ scenario, text }, { failed }] = [read(), conclusionOf(outcome.checks)];
     const proof =
       choice === 'auto'

@@ -13,7 +13,8 @@ import { download } from './download.js';
 import { withLogin } from './login.js';
 import { isLoopback } from './proxy.js';
 import { withRedirects } from './redirect.js';
-import { retryAfterMs, withRetries } from './retry.js';
+import { retryAfterMs } from './retry-after.js';
+import { withRetries } from './retry.js';
 import {
   ConnectionError,
   type HttpRequest,

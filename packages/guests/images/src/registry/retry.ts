@@ -1,7 +1,8 @@
 // Repeats a request after a passing fault. docs/reference/limits.md states the same bounds.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ConnectionError, type HttpResponse, type Transport } from './transport.js';
+import { retryAfterMs } from './retry-after.js';
+import { ConnectionError, type Transport } from './transport.js';
 
 export const TRIES = 5;
 /** For a host that has never answered, so that a machine without a network fails soon. */
@@ -40,12 +41,4 @@ export function withRetries(send: Transport, wait: Wait = sleep): Transport {
 function triesFor({ reason }: ConnectionError, hasAnswered: boolean): number {
   if (UNREACHED.has(reason)) return hasAnswered ? TRIES : TRIES_TO_CONNECT;
   return BROKEN.has(reason) ? TRIES : 1;
-}
-
-/** Seconds or a date, RFC 9110 section 10.2.3. A date counts from the server's clock. */
-export function retryAfterMs({ headers }: Pick<HttpResponse, 'headers'>): number | undefined {
-  const { 'retry-after': value = '', date = '' } = headers;
-  if (/^\d+(\.\d+)?$/.test(value)) return Number(value) * 1000;
-  const waitMs = Date.parse(value) - (Date.parse(date) || Date.now());
-  return Number.isNaN(waitMs) ? undefined : Math.max(0, waitMs);
 }

@@ -49,8 +49,8 @@ export async function copiedManifest(source: Journal, run: string, changes?: Cop
   const manifest = await source.manifest(run);
   if (manifest === undefined) throw new JournalFault('missing', `there is no run ${run}`);
   // A copy is a recording: no conductor resumes it, and no agent fetches its images.
-  const { live: _live, images: _images, continues: _continues, historyBytesMax: _limit, ...changed }
-    = { ...manifest, ...changes?.manifest };
+  const { live: _live, images: _images, continues: _continues, historyBytesMax: _limit, reportsFreeWork: _reports,
+    ...changed } = { ...manifest, ...changes?.manifest };
   return changed;
 }
 

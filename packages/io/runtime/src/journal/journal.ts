@@ -44,6 +44,8 @@ export interface RunManifest {
   readonly live?: LiveSettings;
   /** Only of a scenario over processes: the run ends when its history has this size. */
   readonly historyBytesMax?: number;
+  /** Only of a scenario over processes: its agents report the work that took no virtual time. */
+  readonly reportsFreeWork?: boolean;
   /** Only of a live lab that began with the inputs of another one. `commits`: how many each node's past has. */
   readonly continues?: { readonly run: string; readonly commits: Readonly<Record<string, number>> };
   /** Only of a run for several machines: the real images that its agents fetch from the journal's bundles. */

@@ -50,6 +50,8 @@ export class Conductor {
   /** Of all commits. */
   sizeBytes = 0;
   until: SimTime = 0;
+  /** Set by `settle`: the hosts' work that took no virtual time, if each has reported all of its own. */
+  freeWork: readonly Json[] | undefined;
   private planner!: WindowPlanner;
   // By node: what it told last.
   private sent!: (readonly number[])[];
@@ -190,7 +192,11 @@ export class Conductor {
 
   /** Makes sure that the journals hold all that was lived; rejects with TailLost when one does not. */
   async settle(): Promise<void> {
-    await this.locate(false, this.sent);
+    const located = await this.locate(false, this.sent);
+    const hosts = located.filter((_, index) => this.options.lab.nodes[index]!.kind === 'host');
+    // An agent that has just recovered has not executed the windows after its last commit.
+    const isWhole = hosts.every(({ freeWork, nextAt }) => Array.isArray(freeWork) && nextAt >= this.until);
+    this.freeWork = isWhole ? hosts.flatMap(({ freeWork }) => freeWork as readonly Json[]) : undefined;
   }
 
   /** Ends the window that is being lived without those who have not answered. */

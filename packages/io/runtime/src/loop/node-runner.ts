@@ -41,6 +41,8 @@ export interface NodeFactory {
   readonly outside?: OutsideQueue;
   /** The inputs that end a node's connections with real programs. */
   endings?(node: number): readonly AnyRecord[];
+  /** All work of a node that took no virtual time, if it was noted. */
+  freeWork?(node: number): Json | undefined;
 }
 
 export interface NodeRunnerOptions {
@@ -310,7 +312,8 @@ export class NodeRunner {
     }
     return { type: 'Located', node: this.node, window, from: this.last.from, until: this.last.until,
       nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.appender.chain,
-      machine: hostname(), endings: (this.options.factory.endings?.(this.machine.index) ?? []) as unknown as Json };
+      machine: hostname(), endings: (this.options.factory.endings?.(this.machine.index) ?? []) as unknown as Json,
+      freeWork: this.options.factory.freeWork?.(this.machine.index) ?? null };
   }
 
   /** Looks whether the journal still has all that was appended, and appends what it lost. */

@@ -20,7 +20,6 @@ import {
 } from '@netreel/views';
 import { type Scenario, endOfSteps, isWorkload } from '@netreel/world';
 import { patchesLargeFile } from '../past/written-files.js';
-import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { watchNodes } from '../reexecute/watch-nodes.js';
@@ -61,19 +60,25 @@ export async function evaluateRecorded(
   const ofLab = await judgeLab(scenario, ended, journal, run);
   const isWhole = !hasEndedEarly(results, ofLab);
   if (isWhole && scenario.eventually?.some(asksForPackets) === true) ofLab.push(await evaluatePackets(journal, run));
-  const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
+  const reachAt = results.some(({ step }) => probesPorts(step)) ? await surveyorOf(journal, run) : undefined;
   const measured = isWhole ? (ended.measured ?? (await measure(scenario, ended, journal, run))) : undefined;
   const judged = evaluate(scenario, {
     ...ended,
     ofLab,
     measured,
     names: await namesIn(scenario, journal, run),
-    reachAt: plan && ((at, filter) => reachAt(plan, at, filter)),
+    reachAt,
   });
   const explained = await withStartFailure(judged, scenario, journal, run);
   const checks = await withDeadContainers(explained, results, scenario, journal, run);
   const caveats = measured ? [...workloadCaveats(scenario, results, true), ...measured.caveats] : [];
   return { checks, figures: measured?.figures ?? {}, caveats };
+}
+
+async function surveyorOf(journal: Journal, run: string): Promise<JudgedRun['reachAt']> {
+  const { reachAt } = await import('../reexecute/reach.js');
+  const plan = await readReplayPlan(journal, run);
+  return (at, filter) => reachAt(plan, at, filter);
 }
 
 async function judgeLab(

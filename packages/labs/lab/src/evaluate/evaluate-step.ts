@@ -3,12 +3,12 @@
 import { SKIPPED_COMMAND } from '@netreel/sim';
 import { type Cause, type Check, stepIdOf, withoutNumbers } from '@netreel/views';
 import { type StepResult, mismatchesOf } from '@netreel/world';
-import { nameOf, skipText } from '../outcome.js';
+import { stepNameOf, skipText } from '../outcome.js';
 
 const SKIPPED = { reason: 'a stand-in exits with 0 whatever it is asked', remedy: SKIPPED_COMMAND.remedy };
 
 export function evaluateStep(result: StepResult, complaints: readonly string[]): Check {
-  const subject = { kind: 'step', step: stepIdOf(result), rule: nameOf(result) } as const;
+  const subject = { kind: 'step', step: stepIdOf(result), rule: stepNameOf(result) } as const;
   const { endedAt: at, skipped } = result;
   const ended = { subject, at, ...(skipped && { skipped }) };
   if (complaints.length > 0)

@@ -3,7 +3,7 @@
 import { type WorkloadVerdict, describeToleratedLoss } from '@netreel/checkers';
 import type { StepResult } from '@netreel/world';
 import type { Check } from '@netreel/views';
-import { nameOf } from '../outcome.js';
+import { stepNameOf } from '../outcome.js';
 import type { DoubtedRun } from './doubts.js';
 import { commandCaveats } from './evaluate-commands.js';
 import { failureCauseOf } from './evaluate-workloads.js';
@@ -27,7 +27,7 @@ export function evaluateWorkload(own: StepResult, run: DoubtedRun): EvaluatedWor
   const [step, ...others] = evaluate(run.scenario, { ...run, results, only: [own] });
   const checks = others.filter(({ subject }) => 'workload' in subject);
   // A test does not number its steps.
-  const subject = { kind: 'run', rule: nameOf(own) } as const;
+  const subject = { kind: 'run', rule: stepNameOf(own) } as const;
   checks.splice(failureCauseOf(step!) === undefined ? checks.length : 0, 0, { ...step!, subject });
   const judged = workloadVerdictOf(own, results);
   const tolerated = judged?.verdict === 'passed' ? describeToleratedLoss(judged.toleratedLoss) : undefined;

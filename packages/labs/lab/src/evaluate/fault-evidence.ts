@@ -16,7 +16,7 @@ import {
 } from '@netreel/views';
 import { type FaultStep, type Scenario, type StepResult, hasDrawnSteps, isWorkload } from '@netreel/world';
 import { endOfEffect, endOfFault } from '../fault-span.js';
-import { nameOf } from '../outcome.js';
+import { stepNameOf } from '../outcome.js';
 import type { Reason } from './doubted-checks.js';
 
 export interface FaultedRun {
@@ -94,7 +94,7 @@ export function unprovenFaults(checks: readonly Check[], run: FaultedRun): Unpro
 const subjectOf = (result: Pick<StepResult, 'step' | 'index' | 'fork'>): Subject => ({
   kind: 'step',
   step: stepIdOf(result),
-  rule: nameOf(result),
+  rule: stepNameOf(result),
 });
 
 function lackOfHits(
@@ -111,7 +111,7 @@ function lackOfHits(
     return { reason, remedy: orOptional('begin it when the clients know their leader') };
   }
   if (tally === undefined)
-    return { reason: `${nameOf({ step })} never began`, remedy: orOptional('let a step follow it') };
+    return { reason: `${stepNameOf({ step })} never began`, remedy: orOptional('let a step follow it') };
   const { id, parts, missedTargets, missedOutage } = tally;
   const unprobed = parts.filter((part) => !isProbed(part));
   const idle = unprobed.find(({ hitAt }) => hitAt === NEVER);

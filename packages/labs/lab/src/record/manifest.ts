@@ -22,7 +22,7 @@ import { hostedProgramsOf } from '../reexecute/other-node.js';
 /** Makes the run in the journal, named after the scenario and the moment. */
 export async function createRun(journal: Pick<Journal, 'create' | 'bundles'> & Partial<Pick<Journal, 'remove'>>,
   scenario: Pick<Scenario, 'name' | 'lab'>, text: string, mode: string, now: Date,
-  more: Pick<RunManifest, 'forks' | 'live' | 'variables' | 'historyBytesMax'> = {},
+  more: Pick<RunManifest, 'forks' | 'live' | 'variables' | 'historyBytesMax' | 'reportsFreeWork'> = {},
   suffix = ''): Promise<RunManifest> {
   // A wrong setting is reported before the run exists.
   budgetOf(scenario.lab);

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Journal, type RunEnding, type RunManifest, type RunningServer, type SharedRedis, type WaitCause,
   keepServer, newPassword, redisJournal } from '@netreel/runtime';
-import type { LabSpec } from '@netreel/sim';
+import type { Json, LabSpec } from '@netreel/sim';
 import type { Scenario, StepResult } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
 import { socketFolder } from '../state-files.js';
@@ -26,6 +26,8 @@ export interface Conducted {
   readonly frames: number;
   /** Grants said again. */
   readonly repeats: number;
+  /** The hosts' notes, if all have reported them. */
+  readonly freeWork?: readonly Json[] | undefined;
 }
 
 /** The servers of one run: the project's Redis, and a NATS server of its own. */

@@ -25,8 +25,9 @@ import { defaultHistoryLimit, historyLimitCheck, localMemoryBytes } from './hist
 import { createRun, keepBuild, keepNodeFor, listedVariables, namedAsIn } from './manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from './archive-run.js';
-import { type Conducted, type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
+import type { Conducted, LabProcesses } from './processes.js';
 import { Recorder } from './record.js';
+import { askForFreeWork, reportedWork } from './reported-work.js';
 import { trustChecks } from './trusted-checks.js';
 import { markOwnRun, unmarkOwnRun } from '../past/trusted-runs.js';
 
@@ -142,6 +143,7 @@ export async function conductAndRecord(
 ): Promise<Outcome> {
   const startedMs = Date.now();
   const { historyBytesMax = defaultHistoryLimit(localMemoryBytes()) } = context;
+  const { RunServers, conductProcesses, journalOf } = await import('./processes.js');
   const servers = await RunServers.start(context.paths);
   const journal = journalOf(servers);
   const stop = new AbortController();
@@ -157,7 +159,7 @@ export async function conductAndRecord(
       text,
       'processes',
       new Date(),
-      { ...listedVariables(scenario, text), historyBytesMax },
+      { ...listedVariables(scenario, text), ...askForFreeWork(scenario), historyBytesMax },
       context.suffix,
     );
     const results: StepResult[] = [];
@@ -206,7 +208,8 @@ export async function concludeRun(
   conducted: Conducted & { readonly wallMs: number },
 ): Promise<Outcome> {
   const history = await historyIn(journal, manifest);
-  const ended = { ...conducted, results, history, ...(await caveatsIn(journal, manifest)) };
+  const freeWork = conducted.freeWork && reportedWork(scenario.lab, conducted.freeWork);
+  const ended = { ...conducted, results, history, freeWork, ...(await caveatsIn(journal, manifest)) };
   const { ending } = conducted;
   const { run, historyBytesMax } = manifest;
   const evaluation =

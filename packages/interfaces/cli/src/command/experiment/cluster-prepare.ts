@@ -1,6 +1,6 @@
 // netreel cluster prepare: stores a run in Redis, where its conductor and agents find it.
 
-import { defaultHistoryLimit, liveSettings, liveSpec, newManifest, withJournal } from '@netreel/lab';
+import { askForFreeWork, defaultHistoryLimit, liveSettings, liveSpec, newManifest, withJournal } from '@netreel/lab';
 import { imagesFor, readParcel } from '@netreel/queue';
 import { missedFolders, sharing, unusedEntries } from '@netreel/share';
 import {
@@ -118,7 +118,7 @@ function scenarioManifest(
   if (file === undefined) throw new UserError(EXIT.wrong, 'give a scenario file, or --live for a lab without one');
   const { scenario, text } = readScenarioFile(file, seed, sharing(context));
   [...missedFolders(file, scenario), ...unusedEntries(scenario)].forEach(context.notice);
-  return newManifest(run, scenario, text, 'processes', new Date());
+  return { ...newManifest(run, scenario, text, 'processes', new Date()), ...askForFreeWork(scenario) };
 }
 
 function liveManifest(
