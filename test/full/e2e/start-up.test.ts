@@ -61,9 +61,10 @@ it('events reads histories and loads no simulated hosts', () => {
   expect(files.length).toBeGreaterThan(0);
   // Their tables of records are what a history is read by; `match.ts` finds kinds of records by a pattern. Files of the
   // simulated tree are kept beside it. A run with secrets is printed without payloads.
+  // The mask knows what a route keeps of a secret.
   const allowed =
     /engine\/src\/file\/|\/(events|messages|records|(dated-)?operator|window|match|without-payload|[a-z]+-events)\.ts$/;
-  expect(files.filter((file) => !allowed.test(file)
+  expect(files.filter((file) => !allowed.test(file) && !file.endsWith('/calls/route.ts')
     && /packages\/\w+\/(host|kernel|engine|raft|networkdb|swarm|world|views|programs)\//.test(file))).toEqual([]);
 });
 
