@@ -3,7 +3,7 @@
 import { routeOf } from '@netreel/host';
 import { describeWait, readLoad, waitsOf } from '@netreel/views';
 import { temporaryFolder } from '../../support/command.js';
-import { IS_EXHAUSTIVE, sample } from '../../support/extent.js';
+import { IS_EXHAUSTIVE, itInRelease, sample } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';
 import { type Plant, clinic, shop, watched } from './applications.js';
 
@@ -85,6 +85,34 @@ it('the open calls of a host fail at the moment when it loses its power', async 
   expect(calls.map((call) => [routeOf(call), call.result, call.endedAt - call.startedAt < 2000 * MS])).toEqual([
     ['GET /', 'no answer', true],
   ]);
+});
+
+itInRelease("the calls of a real PostgreSQL are pgbench's statements, in each of its protocols", async () => {
+  process.env['NETREEL_IMAGE_STORE'] = await testImageStore('postgres');
+  const client = (words: string) => ({
+    host2: `docker run --rm -v /a.sql:/a.sql -e PGHOST=host1 -e PGUSER=postgres test/postgres ${words}`,
+  });
+  const script = ['\\set n random(1, 9)', 'BEGIN;', "SELECT repeat('x', 30000 * :n);", 'COMMIT;'];
+  const steps = [
+    { host1: 'docker run -d --name db -p 5432:5432 test/postgres' },
+    { wait: '2s' },
+    ...['simple', 'extended', 'prepared'].map((mode) => client(`pgbench -n -f /a.sql -t 5 -M ${mode}`)),
+    { ...client('psql -c "select 1 / 0"'), expect: { exit: 1 } },
+    { host1: 'echo []' },
+  ];
+  const { calls } = await watched(folder, { hosts: 2, images: 'real', files: { '/a.sql': script.join('\n') }, steps });
+  const counts = Map.groupBy(calls, (call) => `${routeOf(call)} ${call.result}`);
+  expect(Object.fromEntries(counts.entries().map(([name, some]) => [name, some.length]))).toEqual({
+    'LOGIN ok': 7,
+    'BEGIN ok': 15,
+    'SELECT repeat(?, ? * ?) ok': 5,
+    'SELECT repeat(?, ? * $1) ok': 10,
+    'COMMIT ok': 15,
+    'PREPARE BEGIN ok': 1,
+    'PREPARE SELECT repeat(?, ? * $1) ok': 1,
+    'PREPARE COMMIT ok': 1,
+    'SELECT ? / ? error': 1,
+  });
 });
 
 const pause = (ms: number) => `-e PAUSE_MS=${ms}`;

@@ -81,7 +81,7 @@ it.each<[string, string[], Parameters<Cutter['ended']>[0], string[]]>([
       message('X'),
     ],
     'closed',
-    ['LOGIN: ok', 'ALTER role t1 password ? valid ?, ?, ?, ?: error', 'SELECT $1: ok', 'SELECT $1: ok'],
+    ['LOGIN: ok', 'ALTER role t1 password ? valid ?, ?, ?, ?: error', 'PREPARE select $1: ok', 'SELECT $1: ok'],
   ],
   ['a refused login', [STARTUP, message('E', 'SFATAL\0VFATAL\0')], 'eof', ['LOGIN: error']],
   ['PostgreSQL with TLS', [message('', word(80_877_103)), 'S', '\x16hello', 'hi', 'bye'], 'closed', ['turn: ok']],

@@ -61,6 +61,8 @@ export class PostgresRequestFramer extends PostgresFramer {
   statement = 'LOGIN';
   /** The server is to answer with one byte. */
   asksForEncryption = false;
+  /** The present request has parsed a statement, and bound none. */
+  private isPreparing = false;
   private readonly prepared = new Map<string, string>();
 
   protected took(type: string, body: string): void {
@@ -80,6 +82,8 @@ export class PostgresRequestFramer extends PostgresFramer {
       this.prepared.set(first, withoutLiterals(second));
       this.statement ||= this.prepared.get(first)!;
     }
+    if (type === 'S' && this.isPreparing) this.statement = `PREPARE ${this.statement}`;
+    this.isPreparing = type === 'P' || (this.isPreparing && (type === 'D' || type === 'H'));
     if (type === 'Q' || type === 'S' || type === 'F') this.end();
   }
 }
@@ -120,4 +124,5 @@ const withoutLiterals = (statement: string): string =>
   statement
     .replace(VARYING, (_, comment: string | undefined) => (comment === undefined ? '?' : ' '))
     .replace(/[^!-~]+/g, ' ')
+    .replace(/[; ]+$/, '')
     .trim();
