@@ -74,7 +74,7 @@ export class TreeFiles implements ClientFiles {
   /** What is in a folder, by names that begin there. */
   private inside(folder: string, prefix: string): ArchiveEntry[] {
     return (this.tree.list(folder) ?? []).flatMap((each): ArchiveEntry[] => {
-      const path = absolutePath(folder, each);
+      const path = folder === '/' ? `/${each}` : `${folder}/${each}`;
       const name = `${prefix}${each}`;
       // The root as a context has what somebody put there, not the system.
       const ofSystem = name === path.slice(1) && isOfSystem(name);

@@ -12,15 +12,17 @@ export function contextTree(entries: readonly ArchiveEntry[]): FolderNode {
   for (const entry of entries) {
     const { name, kind, mode, seconds, target } = entry;
     if (name === '') continue;
-    const names = namesOf(name);
-    for (let depth = 1; depth < names.length; depth++) {
-      if (nodeAt(root, names.slice(0, depth)) === undefined) {
-        store(root, { path: names.slice(0, depth).join('/'), kind: 'folder', mode: 0o755, content: '' }, 0);
-      }
-    }
+    makeFolders(root, namesOf(name).slice(0, -1));
     const content = kind === 'link' ? target : kind === 'folder' ? ''
       : contentOf(kind === 'hardlink' ? contents.get(target) ?? entry : entry);
     store(root, { path: name, kind: kind === 'hardlink' ? 'file' : kind, mode, content }, virtualTime(seconds));
   }
   return root;
+}
+
+/** An archive need not name the folders that its files are in. */
+function makeFolders(root: FolderNode, names: readonly string[]): void {
+  if (nodeAt(root, names) !== undefined) return;
+  makeFolders(root, names.slice(0, -1));
+  store(root, { path: names.join('/'), kind: 'folder', mode: 0o755, content: '' }, 0);
 }

@@ -159,6 +159,8 @@ function volumeFolders({ volumes }: EngineTables): FolderNode {
 /** The host's files, volumes among them. */
 export function hostSpace(core: EngineCore): FileSpace {
   const { tables, port: { hostPrograms } } = core;
+  const volumesFolder: MountPoint = { target: VOLUMES_FOLDER, tree: HOST_TREE, root: namesOf(VOLUMES_FOLDER),
+    readOnly: false, get lower() { return volumeFolders(tables); } };
   const source: SpaceSource = {
     ...hostPrograms && { forRealPrograms: () => ({ ...source, isReal: true,
       lower: () => withSimulatedPrograms(source.lower()!, hostPrograms) }) },
@@ -166,8 +168,7 @@ export function hostSpace(core: EngineCore): FileSpace {
     treeOf: (name) => tables.trees.get(name),
     disk: core.disk, shared: () => sharedTree(tables.sharedFolders), readOnly: false,
     mounts: () => [
-      { target: VOLUMES_FOLDER, tree: HOST_TREE, root: namesOf(VOLUMES_FOLDER), readOnly: false,
-        get lower() { return volumeFolders(tables); } },
+      volumesFolder,
       ...[...tables.volumes.values()].map(({ name, storage = volumeTree(name) }) =>
         ({ target: mountpointOf(name), tree: storage, root: [], readOnly: false })),
       ...storageFolders(core.port.sharedStorage).map((target) =>
