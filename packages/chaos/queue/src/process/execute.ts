@@ -28,7 +28,7 @@ type Send = (message: ProcessMessage) => void;
 
 /** Keeps a set-up between tasks, and ends with this process. */
 let copyingPool: WorkerPool | undefined;
-const heldStart = new HeldStart();
+export const heldStart = new HeldStart();
 
 export async function execute(request: ProcessRequest, send: Send): Promise<ProcessResults[keyof ProcessResults]> {
   const { task, files, filesFolder, paths, imagesHome = paths.home } = request;

@@ -2,7 +2,7 @@
 
 import { sourceTrace } from '@netreel/runtime';
 import { EXIT, UserError, isDiskFull, pathError, saveCodeCache } from '@netreel/errors';
-import { execute } from './execute.js';
+import { execute, heldStart } from './execute.js';
 import type { ProcessMessage, ProcessRequest } from './request.js';
 
 const WRITES_MAX = 200;
@@ -29,7 +29,11 @@ for (const stream of [process.stdout, process.stderr]) {
   };
 }
 
-process.on('message', (request: ProcessRequest) => {
+/** This process leads a group, which includes all that it started. */
+const killGroup = (): void => void process.kill(-process.pid, 'SIGKILL');
+
+process.on('message', (request: ProcessRequest | 'end') => {
+  if (request === 'end') return void heldStart.release().finally(killGroup);
   writes = 0;
   void execute(request, send).then(
     (value) => {
@@ -49,5 +53,5 @@ process.on('message', (request: ProcessRequest) => {
   );
 });
 
-// The parent died. This process leads a group, which includes all that it started.
-process.on('disconnect', () => process.kill(-process.pid, 'SIGKILL'));
+// The parent died.
+process.on('disconnect', killGroup);

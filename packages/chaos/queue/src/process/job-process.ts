@@ -8,6 +8,7 @@ import type { Progress, Task } from '../task.js';
 import type { LabReady, ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 
 const STDERR_CHARACTERS = 20_000;
+const END_MS = 2000;
 
 export class JobProcess {
   private readonly child: ChildProcess;
@@ -82,6 +83,14 @@ export class JobProcess {
   /** Asks a lab to end. */
   terminate(): void {
     this.child.kill('SIGTERM');
+  }
+
+  /** Lets an idle process wait for the start that it holds. Only then does that count in the command's CPU time. */
+  async end(): Promise<void> {
+    const timer = setTimeout(() => void this.kill(), END_MS);
+    this.child.send('end', () => undefined);
+    await this.ended;
+    clearTimeout(timer);
   }
 
   kill(): Promise<void> {

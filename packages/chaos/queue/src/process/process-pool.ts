@@ -41,7 +41,11 @@ export class ProcessPool {
 
   /** Ends the idle processes. Busy ones end by the signal of their task. */
   async close(): Promise<void> {
-    await Promise.all([...this.idle.keys()].map((child) => this.take(child).kill()));
+    await Promise.all(
+      [...this.idle].map(([child, { lane }]) =>
+        lane === undefined ? this.take(child).kill() : this.take(child).end(),
+      ),
+    );
   }
 
   private take(child: JobProcess): JobProcess {
