@@ -11,6 +11,7 @@ const GENERATED = /(?<=<!-- pnpm bench writes from here -->\n)[^]*(?=<!-- to her
 const USES = {
   'Experiments': [
     ['examples', 'experiment', '`run` of `retry-storm.yaml`: two points, and their page'],
+    ['examples', 'stack', '`run` of `examples/orders/distance.yaml`: six services on five hosts, and 100 requests'],
     ['tcp-dumbbell', '100 Mbit/s', '`run`: eight TCP flows fill 100 Mbit/s for 30 s'],
     ['containers', 'one host', '`run`: 1,000 containers start on one host'],
     ['swarm-scale', 'small', '`run`: a swarm of 20 hosts starts 1,000 tasks, and runs a minute'],
