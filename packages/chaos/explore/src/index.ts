@@ -4,7 +4,7 @@ export { FindingWriter } from './finding-writer.js';
 export { FunctionCoverage, type FunctionReport, type Share } from './function-coverage.js';
 export { splitLongReplays } from './history/long-replays.js';
 export type { HistorySummary, WorstFigures } from './history/played.js';
-export { isExcerpt } from './history/windows.js';
+export { type Surroundings, isExcerpt } from './history/windows.js';
 export { type Likelihood, futuresBudget, likelihoods } from './likelihood.js';
 export { ScriptSearch } from './scripts/script-search.js';
 export type { ScriptSummary } from './scripts/script-tally.js';

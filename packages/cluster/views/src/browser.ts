@@ -1,6 +1,7 @@
 // What the console's page runs. These files import no other code.
 
 export { conclusionOf, verdictOfChecks } from './check-state.js';
+export { describeWait, waitsOf, waterfallOf } from './calls/waterfall.js';
 export { linkLoadsIn } from './map/link-loads.js';
 export { withGaps } from './measure/gaps.js';
 export { writeQuantity } from './measure/quantity.js';

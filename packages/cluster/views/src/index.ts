@@ -62,6 +62,9 @@ export { withTail } from './measure/statistics.js';
 export { caveatsOfMeasure } from './measure/certainty.js';
 export { withGaps } from './measure/gaps.js';
 export { type WorkloadSeries, workloadSeries } from './measure/workload-series.js';
+export { type WorkloadSeconds, workloadSeconds } from './measure/workload-seconds.js';
+export { type PlayedHistory, type PlayedPath, type PlayedSeries, downtimeName, pathName,
+  playedHistory } from './played-history.js';
 export { MapWatch } from './map/map-watch.js';
 export type { MapChange } from './map/map-watch.js';
 export { derivedState } from './derived-state.js';
@@ -92,6 +95,6 @@ export { type CauseRow, type ExplainedCheck, type ProvedCause, type Repeated, ty
   isNeededFault, jsonOfMechanism } from './proved-cause.js';
 export { type CallEdge, type CallRow, type CallSample, CallTable } from './calls/call-table.js';
 export { otlpOf } from './calls/otlp.js';
-export {
-  type RequestTimeline, Timelines, type WatchedTimeline, describeWait, namedTimelines, suspectedStarts, waitsOf,
-} from './calls/timelines.js';
+export { type RequestTimeline, Timelines, type WatchedTimeline, namedTimelines,
+  suspectedStarts } from './calls/timelines.js';
+export { describeWait, waitsOf, waterfallOf } from './calls/waterfall.js';

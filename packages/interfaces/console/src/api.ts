@@ -16,6 +16,7 @@ import type {
   LinkSamples,
   Measurement,
   Packet,
+  PlayedHistory,
   Station,
   Topology,
   WatchedTimeline,
@@ -71,6 +72,8 @@ export interface Growth {
   readonly faults?: readonly FaultSpan[];
   /** With `faults`, in a run that has a topology: the links that each cuts, by their indexes. */
   readonly cuts?: readonly (Pick<FaultSpan, 'from' | 'until'> & { readonly links: readonly number[] })[];
+  /** With `faults`: what those play that are replays. */
+  readonly played?: readonly PlayedHistory[];
   /** The whole history has been read; a live run goes on growing. */
   readonly isRead: boolean;
   readonly isLive: boolean;
@@ -236,6 +239,8 @@ export interface RunSnapshot {
     readonly rows: readonly CallRow[];
     readonly samples: readonly CallSample[];
     readonly timelines: readonly WatchedTimeline[];
+    /** Of more failed requests than `timelines` has. */
+    readonly failed: readonly WatchedTimeline[];
   };
 }
 

@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { RunIndex } from '@netreel/lab';
 import type { LabSpec } from '@netreel/sim';
-import { linksCutBy } from '@netreel/views';
+import { linksCutBy, playedHistory } from '@netreel/views';
 import type { Growth } from './api.js';
 
 type Listener = (growth: Growth) => void;
@@ -83,7 +83,7 @@ export class RunFeed {
       trouble,
       changes: changes.slice(seen.changes),
       workloads: workloads.ended.slice(seen.workloads),
-      ...(seen.faults === faults.version ? {} : { faults: faults.spans, ...this.cuts() }),
+      ...(seen.faults === faults.version ? {} : { faults: faults.spans, ...this.cuts(), ...this.played() }),
     };
   }
 
@@ -95,6 +95,15 @@ export class RunFeed {
       links: linksCutBy(this.lab, [...rules.values()]),
     }));
     return { cuts };
+  }
+
+  private played(): Pick<Growth, 'played'> {
+    // Only a finished run has told its end beforehand. A replay still plays at that moment.
+    const end = this.isLive || (this.now === 0 && !this.isRead) ? Infinity : this.end + 1;
+    const played = this.index.state.overview.faults.flatMap(
+      ({ from, until, rules }) => playedHistory([...rules.values()], this.lab, { from, until: until ?? end }) ?? [],
+    );
+    return played.length === 0 ? {} : { played };
   }
 
   private async poll(): Promise<void> {

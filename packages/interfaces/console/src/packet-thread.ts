@@ -19,6 +19,7 @@ import {
   withRun,
   refusalOf,
 } from '@netreel/lab';
+import { failedTimelines } from './failed-timelines.js';
 import { answerLinks } from './link-answers.js';
 import { tracePackets } from './trace-packets.js';
 
@@ -30,12 +31,13 @@ export interface RunPlace {
   readonly trust?: boolean | undefined;
 }
 
-/** With `lab`, the thread answers each message with that lab's latest packets; with `reachAt`, it posts one matrix. */
+/** With `lab`, each message is answered with that lab's latest packets. `reachAt` and `failedAt` get one answer. */
 export type PacketOrder = RunPlace
   & (
     | { readonly from: number; readonly until: number }
     | { readonly lab: LabState }
     | { readonly reachAt: number }
+    | { readonly failedAt: number }
     | { readonly links: { readonly lab: LabState | undefined } }
   );
 
@@ -64,11 +66,12 @@ void withRun(
     }
     const plan = await readReplayPlan(journal, run);
     if ('reachAt' in order) port.postMessage(reachAt(plan, order.reachAt));
+    else if ('failedAt' in order) port.postMessage(failedTimelines(plan, order.failedAt));
     else for (const news of tracePackets(plan, order.from, order.until)) port.postMessage(news);
   },
 ).catch((error: unknown) => {
   // An older build would take this order for one of packets.
-  if ('links' in order) throw error;
+  if ('links' in order || 'failedAt' in order) throw error;
   const kept = error instanceof OtherBuildError ? keptBuildOf(order.paths, error.manifest) : undefined;
   if (kept === undefined) throw error;
   if (kept.build.isReceived && order.trust !== true) {

@@ -120,6 +120,14 @@ export const RUN_ROUTES: readonly Route[] = [
   },
   {
     method: 'GET',
+    path: '/api/runs/RUN/timelines',
+    about: "What a workload's failed request has waited for. The run is re-executed up to it.",
+    takes: { at: 'when it was due, as `workloads[].failed` of `/follow/RUN` says' },
+    returns: '`[{ request, dueAt, latencyNs, failure, calls, parts }]`',
+    answer: ofRun((run, { parameters, signal }) => run.timelines(parameters.number('at', 0, run.feed.end), signal)),
+  },
+  {
+    method: 'GET',
     path: '/api/runs/RUN/packets',
     about:
       'Packets with their hops. The past is re-executed for them: ask again while `knownUntil` is before '

@@ -21,7 +21,7 @@ import {
 } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { outputMask } from '@netreel/share';
-import { conclusionOf, linkMaps, sitePlaceOf, topologyOf } from '@netreel/views';
+import { type WatchedTimeline, conclusionOf, linkMaps, sitePlaceOf, topologyOf } from '@netreel/views';
 import { type LabClock, RunFeed } from './feed.js';
 import type { Calls, Links, ReachMatrix, RunHead, RunList } from './api.js';
 import { Crossings } from './crossings.js';
@@ -136,11 +136,21 @@ export class ServedRun {
     return this.linkSource.ask({ from, to: Math.min(to, end), lagMaxNs, wantsCalls });
   }
 
-  /** Who reaches whom at a moment. The work ends when `signal` is aborted. */
-  async reach(at: number, signal: AbortSignal): Promise<ReachMatrix> {
-    const thread = packetThread({ ...this.place, reachAt: at });
+  /** Who reaches whom at a moment. */
+  reach(at: number, signal: AbortSignal): Promise<ReachMatrix> {
+    return this.askThread({ reachAt: at }, signal);
+  }
+
+  /** Of the failed requests that were due at a moment. */
+  timelines(at: number, signal: AbortSignal): Promise<WatchedTimeline[]> {
+    return this.askThread({ failedAt: at }, signal);
+  }
+
+  /** The work ends when `signal` is aborted. */
+  private async askThread<T>(question: { reachAt: number } | { failedAt: number }, signal: AbortSignal): Promise<T> {
+    const thread = packetThread({ ...this.place, ...question });
     try {
-      return (await once(thread, 'message', { signal }))[0] as ReachMatrix;
+      return (await once(thread, 'message', { signal }))[0] as T;
     } catch (error) {
       throw new HttpError(409, (error as Error).message);
     } finally {

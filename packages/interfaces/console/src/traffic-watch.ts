@@ -22,6 +22,8 @@ const TRACED_RECORDS_MAX = 500_000;
 /** A longer run is not re-executed for the loads of its links, which cost less. */
 const METERED_RECORDS_MAX = 3_000_000;
 const RECORDS_BETWEEN_SAMPLES = 4096;
+/** Of each workload. */
+const FAILED_TIMELINES_MAX = 20;
 
 /** Watches one run. */
 export class TrafficWatch {
@@ -30,6 +32,7 @@ export class TrafficWatch {
   private links: LinkLog | undefined = undefined;
   private readonly traffic: RunSnapshot['traffic'][number][] = [];
   private readonly table = new CallTable();
+  private readonly failed = new Timelines([], FAILED_TIMELINES_MAX);
   private calls: CallWatch | undefined = undefined;
   private trafficUntil = 0;
   private packetCount = 0;
@@ -40,7 +43,7 @@ export class TrafficWatch {
 
   readonly began = (maker: NodeMaker, world: World): void => {
     this.world = world;
-    this.calls = CallWatch.add(maker, world.machines, [this.table, this.timelines]);
+    this.calls = CallWatch.add(maker, world.machines, [this.table, this.timelines, this.failed]);
     this.packets = followPackets(maker, world, 0);
     if (topologyOf(world.lab) !== undefined) this.links = logLinks(maker, world);
   };
@@ -68,7 +71,8 @@ export class TrafficWatch {
     this.links?.settle(at);
     this.calls!.end(at);
     const { traffic, trafficUntil, links, table, timelines } = this;
-    const calls = { rows: table.rows(), samples: table.samples(at), timelines: timelines.all() };
+    const failed = this.failed.all().filter(({ reason }) => reason === 'failed');
+    const calls = { rows: table.rows(), samples: table.samples(at), timelines: timelines.all(), failed };
     return { traffic, trafficUntil, calls, ...(links && { linkSamples: links.samples }) };
   }
 

@@ -1,13 +1,14 @@
 // The histories that a run has replayed, as plots on the time axis of its requests.
 
+import type { Surroundings } from '@netreel/explore';
 import {
   type Downtime,
   type FaultRule,
-  type PackedSeries,
   type PathSeries,
   type Replayed,
   countBelow,
   outagesOf,
+  packedSeriesOf,
   rateSteps,
   unpackSeries,
 } from '@netreel/host';
@@ -15,6 +16,7 @@ import { endOfFault } from '@netreel/lab';
 import { writeDate, writeLength } from '@netreel/scenario';
 import { type LabSpec, MILLISECOND, SECOND, type SimTime, type StepSeries } from '@netreel/sim';
 import { counted } from '@netreel/text';
+import { downtimeName, pathName } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type Axis, type Band, type Plot, type Point, TIME_AXIS, thinnedSteps } from './plot/plot.js';
 
@@ -32,9 +34,12 @@ interface Played {
   readonly playedNs: number;
 }
 
-interface PlayedPath extends Played {
+interface PlottedPath extends Pick<Played, 'at' | 'playedNs'> {
   readonly name: string;
   readonly series: PathSeries;
+}
+
+interface PlayedPath extends PlottedPath {
   readonly outages: readonly Gap[];
 }
 
@@ -52,6 +57,7 @@ export function stackedUnderReplays(
   results: readonly StepResult[],
   lab: LabSpec,
   endedAt: SimTime,
+  surroundings: readonly Surroundings[] = [],
 ): Plot[] {
   const all = results
     .filter((result) => isReplay(result) && !result.skipped)
@@ -62,12 +68,22 @@ export function stackedUnderReplays(
     .sort((a, b) => downNsOf(b) - downNsOf(a) || mostDelayOf(b) - mostDelayOf(a));
   const downtimes = all.flatMap(downtimesOf);
   const gaps = [...paths.flatMap(({ outages }) => outages), ...downtimes].sort((a, b) => b.lengthNs - a.lengthNs);
+  const around = surroundings
+    .flatMap(recordedPaths)
+    .sort((a, b) => mostDelayOf(b) - mostDelayOf(a))
+    .slice(0, PATHS_MAX);
   const edges = [
-    ...all.flatMap(({ at, playedNs }) => [at / SECOND, (at + playedNs) / SECOND]),
+    ...[...all, ...around].flatMap(({ at, playedNs }) => [at / SECOND, (at + playedNs) / SECOND]),
     ...below.flatMap(({ x }) => x.range!),
   ];
   const x: Axis = { ...TIME_AXIS, range: [Math.floor(Math.min(...edges)), Math.ceil(Math.max(...edges))] };
-  const plots = [...pathPlots(paths.slice(0, PATHS_MAX)), ...downtimePlots(downtimes, x)];
+  const [{ at, playedNs }] = all as [Played];
+  const label = 'the harmful window; the run has not played what lies around it';
+  const faults = around.length === 0 ? [] : [{ from: at / SECOND, until: (at + playedNs) / SECOND, label }];
+  const plots = [
+    ...pathPlots([...around, ...paths.slice(0, PATHS_MAX)]).map((plot) => ({ ...plot, faults })),
+    ...downtimePlots(downtimes, x),
+  ];
   const notes = [
     ...gaps.slice(0, NAMED_MAX).map(({ label }) => `Shaded red: ${label}`),
     ...(gaps.length > NAMED_MAX
@@ -120,30 +136,33 @@ function gapOf(
 }
 
 function pathOf(played: Played, lab: LabSpec): PlayedPath[] {
-  const { effect, from, to, inside } = played.rule;
+  const { effect } = played.rule;
   if (effect.kind !== 'replay') return [];
-  const series = unpackSeries(
-    typeof effect.series === 'string' ? (lab.histories![effect.series] as PackedSeries) : effect.series,
-  );
-  const ends = inside === undefined ? [from, to] : [[inside.container], inside.peers ?? []];
-  const name = (inside?.direction === 'in' ? ends.reverse() : ends).map((end) => end.join(', ') || 'all').join(' to ');
+  const series = unpackSeries(packedSeriesOf(effect, lab));
+  const name = pathName(played.rule);
   const within = outagesOf(series).filter(({ fromNs }) => fromNs < played.playedNs);
   return [{ ...played, name, series, outages: within.flatMap((span) => gapOf(played, span, `an outage of ${name}`)) }];
 }
 
+const recordedPaths = ({ at, lengthNs, paths }: Surroundings): PlottedPath[] =>
+  paths.map((series) => {
+    const ends = [series.from, series.to].filter(Boolean).join(' to ');
+    return { at, playedNs: lengthNs, series, name: `around it${ends && `: ${ends}`}` };
+  });
+
 const downNsOf = ({ outages }: PlayedPath): number => outages.reduce((ns, { lengthNs }) => ns + lengthNs, 0);
 
-const mostDelayOf = ({ series: { delayNs }, playedNs }: PlayedPath): number =>
+const mostDelayOf = ({ series: { delayNs }, playedNs }: PlottedPath): number =>
   delayNs?.values.slice(0, countBelow(delayNs.timesNs, playedNs)).reduce((a, b) => Math.max(a, b), 0) ?? 0;
 
 function downtimesOf(played: Played): Gap[] {
-  const { effect, from } = played.rule;
+  const { effect } = played.rule;
   if (effect.kind !== 'replay-downtimes') return [];
-  return effect.downtimes.flatMap((each) => gapOf(played, each, `${each.container || from.join(', ')} ${each.state}`));
+  return effect.downtimes.flatMap((each) => gapOf(played, each, downtimeName(played.rule, each)));
 }
 
-function pathPlots(paths: readonly PlayedPath[]): Omit<Plot, 'x'>[] {
-  const plotOf = (y: Axis, unit: number, seriesOf: (path: PlayedPath) => StepSeries | undefined | false) => {
+function pathPlots(paths: readonly PlottedPath[]): Omit<Plot, 'x'>[] {
+  const plotOf = (y: Axis, unit: number, seriesOf: (path: PlottedPath) => StepSeries | undefined | false) => {
     const lines = paths.flatMap((path) => {
       const series = seriesOf(path);
       return series ? [{ name: path.name, shape: 'steps' as const, points: pointsOf(series, path, unit) }] : [];
@@ -165,7 +184,7 @@ function pathPlots(paths: readonly PlayedPath[]): Omit<Plot, 'x'>[] {
   return telling.length > 0 ? telling : plots.slice(0, 1);
 }
 
-function pointsOf({ timesNs, values }: StepSeries, { at, playedNs }: Played, unit: number): readonly Point[] {
+function pointsOf({ timesNs, values }: StepSeries, { at, playedNs }: PlottedPath, unit: number): readonly Point[] {
   const points = timesNs
     .slice(0, countBelow(timesNs, playedNs))
     .map((ns, step): Point => [(at + ns) / SECOND, values[step]! / unit]);

@@ -69,7 +69,7 @@ function replayStack(run: PlottedRun): Plot[] {
     .slice(0, STACKED_WORKLOADS_MAX)
     .flatMap((series) => workloadPlots(rowOfOutcome(outcome), series, faults))
     .filter(({ x, y }) => x.label === TIME_AXIS.label && y.unit !== '1/s');
-  return stackedUnderReplays(ofRequests, results, lab, outcome.virtualNs);
+  return stackedUnderReplays(ofRequests, results, lab, outcome.virtualNs, run.surroundings);
 }
 
 const isBeside =

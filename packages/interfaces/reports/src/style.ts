@@ -10,7 +10,7 @@ h1 { margin: 0 0 4px; font-size: 30px; line-height: 1.2; font-weight: 650; }
 h2 { margin: 36px 0 12px; font-size: 18px; font-weight: 600; }
 .verdict { margin: 0 0 18px; font-size: 18px; font-weight: 600; }
 .verdict.held { color: var(--good); } .verdict.failed { color: var(--bad); }
-.verdict.undecided, .table .undecided { color: var(--warn); }
+.verdict.undecided, .table .undecided { color: var(--undecided); }
 dl { display: flex; flex-wrap: wrap; gap: 8px 32px; margin: 0; }
 dt { color: var(--muted); font-size: 13px; } dd { margin: 0; font-variant-numeric: tabular-nums; }
 .timeline { background: var(--panel); border: 1px solid var(--line); border-radius: 8px; padding: 10px;
@@ -21,7 +21,7 @@ svg .tick, svg .quiet { fill: var(--muted); } svg .tick { text-anchor: middle; }
 svg .grid { stroke: var(--line); } svg .rail { stroke: var(--line); stroke-width: 2; }
 svg .phase { stroke: var(--muted); stroke-dasharray: 3 3; } svg .phase-name { font-weight: 600; }
 svg rect.held { fill: var(--accent); } svg rect.failed { fill: var(--bad); }
-svg rect.undecided { fill: var(--muted); } .key .undecided { background: var(--muted); }
+svg rect.undecided { fill: var(--undecided); } .key .undecided { background: var(--undecided); }
 svg rect.fault { fill: var(--warn); fill-opacity: .45; stroke: var(--warn); }
 svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
 .key { color: var(--muted); font-size: 13px; } .key span { display: inline-block; width: 12px; height: 12px;
@@ -40,15 +40,13 @@ svg rect.needed { fill: var(--bad); stroke: var(--bad); stroke-width: 2; }
 .waterfall p { margin: 10px 0 2px; color: var(--muted); font-size: 13px; }
 .waterfall ul { list-style: none; margin: 0; padding: 0; columns: 320px; font-size: 13px; }
 .waterfall li i { display: inline-block; width: 10px; height: 10px; margin-right: 6px; }
-.waterfall .call { background: var(--line); } .waterfall .service { background: #0072b2; }
-.waterfall .timer { background: #56b4e9; } .waterfall .wire { background: #009e73; }
-.waterfall .queue { background: #e69f00; } .waterfall .pool { background: #f0e442; }
-.waterfall .handshake { background: #cc79a7; } .waterfall .retransmission { background: #d55e00; }
-.waterfall .name { background: #888; }
+${['call', 'service', 'timer', 'wire', 'queue', 'pool', 'handshake', 'retransmission', 'name']
+  .map((kind) => `.waterfall .${kind} { background: var(--wait-${kind}); }`)
+  .join('\n')}
 .key .fault { background: var(--warn); }
 .failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
   margin-bottom: 12px; overflow-wrap: anywhere; }
-.failure.undecided { border-color: var(--warn); }
+.failure.undecided { border-color: var(--undecided); }
 .failure h3 { margin: 0 0 4px; font-size: 16px; } .failure p { margin: 0; } .failure .under { color: var(--warn); }
 .caveats { background: var(--panel); border: 1px solid var(--warn); border-radius: 8px; margin: 0;
   padding: 14px 18px 14px 36px; overflow-wrap: anywhere; }
@@ -64,7 +62,8 @@ svg rect.needed { fill: var(--bad); stroke: var(--bad); stroke-width: 2; }
 :is(.steps, .headings) .when { display: inline-block; min-width: 84px; text-align: right; margin: 0 14px 0 0; }
 .headings { margin: 0 0 4px; color: var(--muted); font-size: 13px; }
 code, pre { font: 13px/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, monospace; }
-li.failed code { color: var(--bad); } li.fault code, li.undecided code { color: var(--warn); }
+li.failed code { color: var(--bad); } li.fault code { color: var(--warn); }
+li.undecided code { color: var(--undecided); }
 pre { background: var(--here); border-radius: 6px; padding: 10px 14px; margin: 8px 0 8px 16px; overflow-x: auto;
   white-space: pre-wrap; overflow-wrap: anywhere; }
 .complaint { margin: 8px 0 0 16px; color: var(--bad); overflow-wrap: anywhere; }

@@ -1,16 +1,14 @@
 // Where the time of single requests went: its largest parts as lines, and all of it as a waterfall.
 
-import type { TimelineCall, TimelinePart } from '@netreel/host';
 import { netreelLine, runWords } from '@netreel/lab';
 import { SECOND, formatTime } from '@netreel/sim';
 import { visible } from '@netreel/text';
-import { type RequestTimeline, describeWait, waitsOf, writeQuantity } from '@netreel/views';
+import { type RequestTimeline, describeWait, waitsOf, waterfallOf, writeQuantity } from '@netreel/views';
 import { escaped } from './markup.js';
 
 const WAITS_SHOWN = 3;
 /** A smaller share of a request's time is left out of the lines. */
 const SHARE_MIN = 0.02;
-const ROWS_MAX = 40;
 const LABELS = { slow: 'slowest', failed: 'failed', anomaly: 'anomaly' };
 
 const timeText = (ns: number): string => writeQuantity(ns / SECOND, 's');
@@ -69,24 +67,18 @@ ${debug === undefined ? '' : `<pre class="command">${escaped(debug)}</pre>`}</de
   return figures.length === 0 ? '' : `<section><h2>${escaped(heading)}</h2>${figures.join('')}</section>`;
 }
 
-/** The first row has all parts. Each call below it has a bar, with the parts that lie in no deeper call. */
-function rowsOf({ calls, parts, dueAt, latencyNs }: RequestTimeline): string {
-  const percent = (ns: number): string => `${((100 * ns) / Math.max(1, latencyNs)).toFixed(2)}%`;
-  const bar = (kind: string, { from, until }: TimelineCall | TimelinePart, title: string): string =>
-    `<i class="${kind}" style="left:${percent(from - dueAt)};width:${percent(until - from)}" `
-    + `title="${escaped(`${title}: ${timeText(until - from)}`)}"></i>`;
-  const bars = (some: readonly TimelinePart[]): string =>
-    some.map((part) => bar(part.kind, part, describeWait(part))).join('');
-  const row = (label: string, depth: number, ns: number, content: string): string =>
-    `<div><span style="padding-left:${depth}em">${escaped(label)}</span>`
-    + `<b>${content}</b><em>${timeText(ns)}</em></div>`;
-  const lengthOf = ({ from, until }: TimelineCall): number => until - from;
-  const shown = new Set(calls.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, ROWS_MAX));
-  const rows = calls.flatMap((call, place) => {
-    const label = `${call.party} → ${call.peer}: ${call.route} (${call.result})`;
-    const own = bars(parts.filter((part) => part.call === place));
-    return shown.has(call) ? row(label, call.depth + 1, lengthOf(call), bar('call', call, label) + own) : [];
+function rowsOf(timeline: RequestTimeline): string {
+  const { rows, leftOut } = waterfallOf(timeline);
+  const drawn = rows.map(({ label, depth, ns, bars }) => {
+    const marks = bars.map(
+      (bar) =>
+        `<i class="${bar.kind}" style="left:${bar.left};width:${bar.width}" `
+        + `title="${escaped(`${bar.title}: ${timeText(bar.ns)}`)}"></i>`,
+    );
+    return (
+      `<div><span style="padding-left:${depth}em">${escaped(label)}</span>`
+      + `<b>${marks.join('')}</b><em>${timeText(ns)}</em></div>`
+    );
   });
-  const more = calls.length > shown.size ? `<p>${calls.length - shown.size} shorter calls are left out.</p>` : '';
-  return row('the request', 0, latencyNs, bars(parts)) + rows.join('') + more;
+  return drawn.join('') + (leftOut > 0 ? `<p>${leftOut} shorter calls are left out.</p>` : '');
 }

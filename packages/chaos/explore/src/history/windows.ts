@@ -1,6 +1,6 @@
 // The windows that a search plays of its long replays: their order, their phases in the work, and their steps.
 
-import { type TimeSpan, outagesOf } from '@netreel/host';
+import { type HistoryPath, type TimeSpan, outagesOf } from '@netreel/host';
 import { scheduleStepOf, windowOf, writeDate, writeLength } from '@netreel/scenario';
 import { type FaultStep, type ScheduleStep, isFault } from '@netreel/schedules';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
@@ -10,6 +10,13 @@ import type { LongReplay } from './long-replays.js';
 /** A part of the replays, and when it begins in the lab. All replays count from their own beginning. */
 export interface Window extends TimeSpan {
   readonly at: SimTime;
+}
+
+/** The paths of a history around a window, with the moments that they would have had in its run. */
+export interface Surroundings {
+  readonly at: SimTime;
+  readonly lengthNs: number;
+  readonly paths: readonly HistoryPath[];
 }
 
 /** Shorter work has its windows cut in tenths of a second. */
@@ -92,6 +99,20 @@ export class Windows {
       const excerpt = { file, offsetNs: offsetNs + fromNs, lengthNs: part.lengthNs, hasOutage, fromNs, untilNs };
       return [{ ...step, excerpt }];
     });
+  }
+
+  /** Of the window that the steps play, from the beginning of their run to its end. */
+  surroundingsOf(steps: readonly ScheduleStep[], endedAt: SimTime): Surroundings[] {
+    const window = windowIn(steps);
+    if (window === undefined) return [];
+    const zeroAt = window.at - window.fromNs;
+    const at = Math.max(0, zeroAt);
+    return this.replays
+      .filter(({ history }) => at - zeroAt < history.lengthNs)
+      .map(({ history }) => {
+        const { lengthNs, paths } = windowOf(history, at - zeroAt, endedAt - zeroAt);
+        return { at, lengthNs, paths };
+      });
   }
 
   private inGrains(ns: number): number {

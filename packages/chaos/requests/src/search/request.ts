@@ -8,6 +8,7 @@ import {
   type SearchState,
   type SearchedScenario,
   type StrategyName,
+  type Surroundings,
   type UndecidedGroup,
 } from '@netreel/explore';
 import type { Outcome } from '@netreel/lab';
@@ -79,6 +80,7 @@ export interface SearchObserver {
 export interface ReplayedRun extends Pick<RunSteps, 'lab' | 'results'> {
   readonly check: string;
   readonly outcome: Outcome;
+  readonly surroundings?: readonly Surroundings[];
 }
 
 /** It is not masked yet. */

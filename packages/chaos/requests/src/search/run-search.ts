@@ -144,9 +144,11 @@ class RunningSearch {
     const keepRun: RecordedRunObserver = (lab, results, outcome) => {
       if (!finding.trial.meanwhile.some(isExcerpt)) return;
       const plotted = results.map((result) => plottedResult(result, redaction));
+      const around = this.subject.written.windows?.surroundingsOf(finding.trial.meanwhile, outcome.virtualNs);
       this.replayedRuns.push({
         lab,
         results: plotted,
+        surroundings: redaction.mask(around ?? []),
         ...redaction.mask({ check: unnumberedNameOf(finding.failure.subject), outcome }),
       });
     };

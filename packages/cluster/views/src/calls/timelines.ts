@@ -1,7 +1,7 @@
 // The timelines of each workload's slowest and first failed requests.
 
 import type { Anomaly } from '@netreel/checkers';
-import type { CallSink, EndedRequest, PartKind, Timeline, TimelinePart } from '@netreel/host';
+import type { CallSink, EndedRequest, Timeline } from '@netreel/host';
 import type { SimTime } from '@netreel/sim';
 import { type Step, isWorkload } from '@netreel/world';
 
@@ -18,19 +18,17 @@ export interface RequestTimeline extends Timeline {
 
 export type WatchedTimeline = Omit<RequestTimeline, 'workload'> & Pick<EndedRequest, 'workload'>;
 
-/** All parts of one kind and place. */
-export interface WaitedFor extends Pick<TimelinePart, 'kind' | 'party' | 'peer'> {
-  readonly ns: number;
-}
-
 const SLOWEST_MAX = 3;
 const FAILED_MAX = 3;
 
 export class Timelines implements CallSink {
   private readonly workloads = new Map<string, { slowest: WatchedTimeline[]; failed: WatchedTimeline[] }>();
 
-  /** `wanted` are the starts of the operations of anomalies. */
-  constructor(private readonly wanted: readonly SimTime[] = []) {}
+  /** `wanted` are the starts of requests that are kept in any case, such as the operations of anomalies. */
+  constructor(
+    private readonly wanted: readonly SimTime[] = [],
+    private readonly failedMax = FAILED_MAX,
+  ) {}
 
   add(): void {}
 
@@ -48,7 +46,7 @@ export class Timelines implements CallSink {
       ...timeline(),
     });
     if (this.wanted.includes(dueAt)) failed.unshift(made('anomaly'));
-    else if (failure !== undefined && failed.length < FAILED_MAX) failed.push(made('failed'));
+    else if (failure !== undefined && failed.length < this.failedMax) failed.push(made('failed'));
     else if (failure === undefined && latencyNs > (slowest[SLOWEST_MAX - 1]?.latencyNs ?? -1)) {
       slowest.push(made('slow'));
       slowest.sort((a, b) => b.latencyNs - a.latencyNs).splice(SLOWEST_MAX);
@@ -83,28 +81,3 @@ export function namedTimelines(timelines: readonly WatchedTimeline[], steps: rea
 /** When the last operation of each anomaly began. */
 export const suspectedStarts = (checks: readonly { readonly anomaly?: Anomaly | undefined }[]): SimTime[] =>
   checks.flatMap(({ anomaly }) => anomaly?.operations.at(-1)?.start ?? []);
-
-/** The largest first. */
-export function waitsOf({ parts }: Timeline): WaitedFor[] {
-  const alike = Map.groupBy(parts, (part) => describeWait(part));
-  return [...alike.values()]
-    .map((some): WaitedFor => {
-      const { kind, party, peer } = some[0]!;
-      return { kind, party, ...(peer && { peer }), ns: some.reduce((sum, { from, until }) => sum + until - from, 0) };
-    })
-    .sort((a, b) => b.ns - a.ns);
-}
-
-const WAITS: Readonly<Record<PartKind, (party: string, peer: string) => string>> = {
-  service: (party) => party,
-  timer: (party) => `a timer in ${party}`,
-  wire: (party, peer) => `the wire from ${party} to ${peer}`,
-  queue: (party) => `a queue in ${party}`,
-  handshake: (party, peer) => `the handshake of ${party} with ${peer}`,
-  retransmission: (party, peer) => `a retransmission from ${party} to ${peer}`,
-  name: (party, peer) => `the lookup of ${peer} by ${party}`,
-  pool: (party, peer) => `a free connection from ${party} to ${peer}`,
-};
-
-/** Completes `it waited for`. */
-export const describeWait = ({ kind, party, peer = '' }: Omit<WaitedFor, 'ns'>): string => WAITS[kind](party, peer);

@@ -23,6 +23,7 @@ const ANSWERS: Readonly<Record<string, (run: RunSnapshot, query: Query) => objec
   events,
   flows,
   links,
+  timelines,
 };
 
 export function snapshotBackend({ runs, searches }: ReportData): Backend {
@@ -120,6 +121,12 @@ function calls(run: RunSnapshot, { to }: Query): Calls {
   if (run.calls === undefined) return { edges: null, trouble: t('notInReport') };
   const sample = run.calls.samples.find(({ from, until }) => until <= Number(to) && Number(to) - until < until - from);
   return { edges: sample?.edges ?? [], trouble: '' };
+}
+
+function timelines(run: RunSnapshot, { at }: Query): object {
+  const found = run.calls?.failed.filter(({ dueAt }) => dueAt === at);
+  if (!found?.length) throw new Error(t('notInReport'));
+  return found;
 }
 
 function links({ linkSamples }: RunSnapshot, { from, to }: Query): Links {

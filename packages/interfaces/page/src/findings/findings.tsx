@@ -55,7 +55,7 @@ export function Findings() {
               {t('findings')} {search.findings.length}
             </span>
             {search.undecided && (
-              <span class="warn">
+              <span class="undecided">
                 ? {t('undecidedRuns')} {count(search.undecided.runs)}
               </span>
             )}
@@ -77,7 +77,7 @@ function Undecided({ group }: { readonly group: NonNullable<SearchRecord['undeci
   return (
     <article class="finding">
       <div>
-        <h3 class="warn">? {check}</h3>
+        <h3 class="undecided">? {check}</h3>
         <p>{detail}</p>
         <Doubt reason={reason} remedy={remedy} />
       </div>

@@ -10,7 +10,7 @@ type Check = RunHead['checks'][number];
 
 interface CheckListProps {
   readonly title: string;
-  readonly tone: 'bad' | 'warn';
+  readonly tone: 'bad' | 'undecided';
   readonly checks: RunHead['checks'];
 }
 
@@ -28,7 +28,7 @@ export function CheckList({ title, tone, checks }: CheckListProps) {
                 if (check.at !== undefined) go(check.at);
               }}
             >
-              {tone === 'warn' ? `? ${check.name}` : check.name}
+              {tone === 'undecided' ? `? ${check.name}` : check.name}
             </button>
             <small>{check.detail}</small>
             {check.undecided && <Doubt {...check.undecided} />}

@@ -3,8 +3,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { walk } from '../frame/keys.js';
 import { hostsInOrder } from '../map/layout.js';
-import { follow, run } from '../view/state.js';
-import { t } from '../words/words.js';
+import { follow, run, runName, runs } from '../view/state.js';
+import { filled, t } from '../words/words.js';
 import {
   FAULT_LENGTHS,
   canRun,
@@ -31,7 +31,7 @@ export function CommandPanel({ words }: { readonly words: readonly string[] }) {
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!isCutting.value) panel.current!.focus({ preventScroll: true });
-  }, [line.replace(/ --for \S+$/, '')]);
+  }, [line.replace(/ --(for|at) \S+/, '')]);
   useEffect(() => {
     const inspector = panel.current!.closest<HTMLElement>('.inspector')!;
     return () => {
@@ -52,6 +52,7 @@ export function CommandPanel({ words }: { readonly words: readonly string[] }) {
       {isActing.value && printed.value === undefined && (
         <p>{t(canRun.value ? 'actsNow' : run.value!.isLive ? 'liveFirst' : 'forkFirst')}</p>
       )}
+      {isForkProposed.value && <p>{`${t('forkMoves')} ${endText(commandLab.value)}`}</p>}
       {isForkProposed.value && <Preparation />}
       <div class="acts">
         <MainButton isSpent={isRunning.value || (words[0] === 'fork' && printed.value?.isOk === true)} />
@@ -69,6 +70,15 @@ export function CommandPanel({ words }: { readonly words: readonly string[] }) {
       )}
     </div>
   );
+}
+
+const endText = (lab: string): string => filled('forkEnds', written(['down'], lab));
+
+/** Shown in a fork that is up. */
+export function ForkEnd() {
+  const lab = runs.value.live.find((each) => each.run === runName.value);
+  const isFork = runs.value.runs.some((each) => each.run === runName.value && each.forkOf !== undefined);
+  return lab && isFork ? <p class="hint">{endText(lab.name ?? '')}</p> : null;
 }
 
 /** It is never `disabled`, which would take the focus from it. */

@@ -83,14 +83,23 @@ export function proposeFork(): void {
   // The moment stops, as every panel shows what the fork starts from.
   playing.value = false;
   go(at.value);
-  propose(['fork', runName.value!, '--at', typed(forkAt()), '--live', '--detach'], free);
+  propose(forkWords(), free);
 }
+
+const forkWords = (): string[] => ['fork', runName.value!, '--at', typed(shownForkMoment()), '--live', '--detach'];
+const shownForkMoment = (): number => Math.max(1, Math.min(Math.round(at.value), run.value!.lastWindow));
+
+// A proposed fork moves with the moment.
+effect(() => {
+  void at.value;
+  untracked(() => {
+    if (isForkProposed.value && !isRunning.value) command.value = forkWords();
+  });
+});
 
 /** The moment of the proposed fork, or of the one that would be proposed now. */
 export const forkAt = (): number =>
-  isForkProposed.value
-    ? Math.round(parseFloat(command.value![3]!) * 1e9)
-    : Math.max(1, Math.min(Math.round(at.value), run.value!.lastWindow));
+  isForkProposed.value ? Math.round(parseFloat(command.value![3]!) * 1e9) : shownForkMoment();
 
 export function saveScenario(): void {
   propose(['export', runName.value!, '--scenario', `${runName.value!}.yaml`], '');

@@ -5,14 +5,15 @@ import { useEffect, useRef } from 'preact/hooks';
 import { conclusionOf } from '@netreel/views/browser';
 import { backend } from '../data/backend.js';
 import { CheckList } from './check-list.js';
-import { CommandPanel, SideChoice } from './command-panel.js';
+import { CommandPanel, ForkEnd, SideChoice } from './command-panel.js';
 import { command, faultWords, isCutting } from './command.js';
 import { Comparison, isComparing } from './comparison.js';
 import { Act, Fact, FaultList } from './facts.js';
+import { FailedRequests } from '../findings/failed-requests.js';
 import { activeFaults, hostsStruckBy, lossText } from '../view/faults.js';
 import type { HostView } from '../data/host-history.js';
 import { hostsInOrder } from '../map/layout.js';
-import { linkPeers, linkSwitches, linkValues } from '../view/links.js';
+import { linkRowsNow } from '../view/links.js';
 import { routeName } from '../view/names.js';
 import { isRealImage } from '../data/occupants.js';
 import { Outages } from './outages.js';
@@ -72,7 +73,9 @@ function Now() {
     <>
       <CheckList title={t('failedChecks')} tone="bad" checks={failed} />
       <Outages />
-      <CheckList title={t('undecidedChecks')} tone="warn" checks={undecided} />
+      <ForkEnd />
+      <CheckList title={t('undecidedChecks')} tone="undecided" checks={undecided} />
+      <FailedRequests />
       <h2>{t('faults')}</h2>
       {holding.length === 0 ? <p class="hint">{t('noFaults')}</p> : <FaultList faults={holding} />}
       <h2>{t('lost')}</h2>
@@ -102,7 +105,7 @@ const faultsOn = ({ name }: HostView) =>
 function HostPanel({ host }: { readonly host: HostView }) {
   const { name } = host;
   const others = hostsInOrder(run.value!.nodes).filter((node) => node.name !== name);
-  const links = run.value!.nodes.find((node) => node.name === name)?.links ?? [];
+  const links = linkRowsNow.value(run.value!.nodes.findIndex((node) => node.name === name));
   const struck = faultsOn(host);
   const networks = host.networks.filter(({ endpoints }) => endpoints.length > 0);
   return (
@@ -118,9 +121,9 @@ function HostPanel({ host }: { readonly host: HostView }) {
         </Fact>
         {links.length > 0 && (
           <Fact name={t('links')}>
-            {links.map((link) => (
-              <div key={linkPeers(link)}>
-                {linkPeers(link)} <small>{linkValues(link) + linkSwitches(link)}</small>
+            {links.map(({ peers, values, switches }) => (
+              <div key={peers}>
+                {peers} <small>{values + switches}</small>
               </div>
             ))}
           </Fact>

@@ -2,8 +2,8 @@
 
 import { type Colours, FONT, NUMBERS, type View, begin, outline, tint, write } from './drawing.js';
 import type { HostView } from '../data/host-history.js';
-import { type Box, type Card, LINK_HEIGHT, LINK_ROWS_MOST, type Layout, type Section } from './layout.js';
-import { linkDelay, linkPeers, linkValues } from '../view/links.js';
+import { type Box, type Card, LINK_HEIGHT, type Layout, type Section } from './layout.js';
+import type { LinkRow } from '../view/links.js';
 import { type Occupant, occupantsOf } from '../data/occupants.js';
 import { APART } from '../data/run-history.js';
 import type { Selection } from '../view/state.js';
@@ -16,6 +16,7 @@ export interface Picture {
   readonly changed?: ReadonlySet<string> | undefined;
   /** By host; '' is for all. */
   readonly faults: ReadonlyMap<string, string>;
+  readonly linksOf: (node: number) => readonly LinkRow[];
   readonly selected?: Selection | undefined;
   readonly search: string;
   /** Hosts on both sides of a line that is being drawn. */
@@ -146,25 +147,27 @@ class HostPainter {
     context.setLineDash([]);
   }
 
-  private links({ x, y, width, height, links = [] }: Card): void {
-    if (links.length === 0) return;
+  private links({ x, y, width, height, node, linkRows = 0 }: Card): void {
+    if (linkRows === 0) return;
+    const links = this.picture.linksOf(node);
     const { context, colours: c } = this;
     const font = `11px ${FONT}`;
-    const top = y + height - Math.min(links.length, LINK_ROWS_MOST) * LINK_HEIGHT - 8;
+    const top = y + height - Math.min(links.length, linkRows) * LINK_HEIGHT - 8;
     const middle = (row: number): number => top + 4 + (row + 0.5) * LINK_HEIGHT;
-    const shown = links.length > LINK_ROWS_MOST ? links.slice(0, LINK_ROWS_MOST - 1) : links;
+    const shown = links.length > linkRows ? links.slice(0, linkRows - 1) : links;
     context.fillStyle = c.line;
     context.fillRect(x + 1, top, width - 2, 1);
     for (const [row, link] of shown.entries()) {
-      const text = this.picture.layout.detail === 'full' ? linkValues(link) : linkDelay(link);
+      const text = this.picture.layout.detail === 'full' ? link.values : link.brief;
       context.textAlign = 'right';
       const used = write(context, x + width - 12, middle(row), {
         text,
         font,
-        colour: link.to.length > 0 ? c.text : c.muted,
+        colour: c[link.tone],
+        width: 0.75 * width,
       });
       context.textAlign = 'left';
-      write(context, x + 12, middle(row), { text: linkPeers(link), font, colour: c.muted, width: width - used - 30 });
+      write(context, x + 12, middle(row), { text: link.peers, font, colour: c.muted, width: width - used - 30 });
     }
     const more = links.length - shown.length;
     if (more > 0) write(context, x + 12, middle(shown.length), { text: `+${more}`, font, colour: c.muted });

@@ -2,7 +2,6 @@
 // with all that is known of them, more in a grid with names, very many as tiles with the colours of their networks.
 
 import type { RunHead } from '@netreel/console';
-import type { LinkMap } from '@netreel/views';
 import { APART, type EverNetwork, type RunHistory, serviceOf } from '../data/run-history.js';
 
 export interface Box {
@@ -23,8 +22,8 @@ export interface Card extends Box {
   readonly node: number;
   readonly name: string;
   readonly sections: readonly Section[];
-  /** Listed at its foot. */
-  readonly links?: readonly LinkMap[];
+  /** Its foot has room for so many links. */
+  readonly linkRows?: number;
 }
 
 export type Detail = 'full' | 'names' | 'tiles';
@@ -99,7 +98,7 @@ export const UNDERLAY_HEIGHT = 80;
 /** Room for a site's name above its hosts. */
 const SITE_HEAD = 24;
 export const LINK_HEIGHT = 16;
-export const LINK_ROWS_MOST = 5;
+const LINK_ROWS_MOST = 5;
 const FULL_MOST = 6;
 const NAMES_MOST = 70;
 const WIDTH_FOR_FULL = 160;
@@ -121,12 +120,13 @@ export const hostsInOrder = (nodes: RunHead['nodes']): { readonly node: number; 
         || byName.compare(one.name, other.name),
     );
 
-/** `histories`: of the shown run, and of one that it is compared with. */
+/** `histories`: of the shown run, and of one that it is compared with. `linksOf` counts a host's rows of links. */
 export function layoutOf(
   nodes: RunHead['nodes'],
   histories: readonly RunHistory[],
   showsInner: boolean,
   room: Room,
+  linksOf = (node: number): number => nodes[node]!.links?.length ?? 0,
 ): Layout {
   const hosts = hostsInOrder(nodes);
   const ever = new Map(hosts.map(({ node }) => [node, placesOn(node, histories, showsInner)]));
@@ -143,16 +143,16 @@ export function layoutOf(
   const bands: (Box & { hue: number })[] = [];
   const sites: Layout['sites'][number][] = [];
   const siteHead = nodes.some(({ site }) => site !== undefined) ? SITE_HEAD : 0;
-  const hasOwnLinks = nodes.some(({ links }) => links?.some(({ to }) => to.length > 0));
-  const showsLinks = detail === 'full' || (detail === 'names' && hasOwnLinks);
-  const linksOf = (node: number): readonly LinkMap[] => (showsLinks && nodes[node]!.links) || [];
-  const linkRows = Math.min(LINK_ROWS_MOST, Math.max(0, ...hosts.map(({ node }) => linksOf(node).length)));
+  const hasOwnLinks = ({ links = [] }: RunHead['nodes'][number], node: number): boolean =>
+    links.some(({ to }) => to.length > 0) || linksOf(node) > links.length;
+  const showsLinks = detail === 'full' || (detail === 'names' && nodes.some(hasOwnLinks));
+  const linkRows = showsLinks ? Math.min(LINK_ROWS_MOST, Math.max(0, ...hosts.map(({ node }) => linksOf(node)))) : 0;
   const foot = linkRows === 0 ? 0 : linkRows * LINK_HEIGHT + 8;
   let y = 0;
   for (let start = 0; start < hosts.length; start += columns) {
     y += siteHead;
     const row = arranged.row(hosts.slice(start, start + columns), y, detail === 'tiles');
-    const linked = row.cards.map((card) => ({ ...card, height: card.height + foot, links: linksOf(card.node) }));
+    const linked = row.cards.map((card) => ({ ...card, height: card.height + foot, linkRows }));
     cards.push(...linked);
     bands.push(...row.bands);
     sites.push(...siteFrames(nodes, linked, Math.min(8, SIZES[detail].gap / 3)));

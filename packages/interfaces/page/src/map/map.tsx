@@ -10,6 +10,8 @@ import { calls, showsCalls } from '../view/calls.js';
 import { drawCalls } from './draw-calls.js';
 import { type Picture, drawHosts } from './draw-hosts.js';
 import { activeFaults, faultsByHost, lossText } from '../view/faults.js';
+import { linkRowsNow, roomForLinks } from '../view/links.js';
+import { played } from '../view/played.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
 import {
   type Selection,
@@ -99,7 +101,7 @@ class DrawnMap {
     this.listen();
     this.effects = [
       effect(() => {
-        void [layoutKey.value, showsInner.value, language.value];
+        void [layoutKey.value, played.value.length, showsInner.value, language.value];
         untracked(() => this.arrange());
       }),
       effect(() => {
@@ -110,7 +112,7 @@ class DrawnMap {
         });
       }),
       effect(() => {
-        for (const each of [hosts, selected, search, changedPlaces, sides, faultsByHost]) void each.value;
+        for (const each of [hosts, selected, search, changedPlaces, sides, faultsByHost, linkRowsNow]) void each.value;
         untracked(() => this.drawStill());
       }),
       effect(() => {
@@ -144,7 +146,7 @@ class DrawnMap {
     }
     if (run.value === undefined || width === 0) return this.draw();
     const histories = [run.value, otherRun.value].flatMap((each) => each?.history ?? []);
-    this.layout = layoutOf(run.value.nodes, histories, showsInner.value, { width, height });
+    this.layout = layoutOf(run.value.nodes, histories, showsInner.value, { width, height }, roomForLinks);
     if (this.isFitted) this.fit();
     this.setTraffic();
     this.draw();
@@ -181,6 +183,7 @@ class DrawnMap {
       changed: changedPlaces.value,
       selected: selected.value,
       faults: faultsByHost.value,
+      linksOf: linkRowsNow.value,
       sides: sides.value,
     };
     drawHosts(this.ground, this.view, this.colours, picture, this.drawn);

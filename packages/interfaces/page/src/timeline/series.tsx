@@ -1,44 +1,41 @@
-// The lower part of the timeline: one workload or measure over time, with its values at the moment.
+// The lower part of the timeline: a replayed path, and a workload or measure, with their values at the moment.
 
-import { computed } from '@preact/signals';
-import type { RecordedWorkload, RunHead } from '@netreel/console';
-import { withGaps, writeQuantity } from '@netreel/views/browser';
-import { at, nameOf, ofRun, run } from '../view/state.js';
+import type { ReadonlySignal, Signal } from '@preact/signals';
+import { faultsAt, writeQuantity } from '@netreel/views/browser';
+import { type Step, dateAt, valueAt } from '../view/played.js';
+import { at, ofRun } from '../view/state.js';
+import { type Lane, type Source, measured, replayed } from './lanes.js';
 import { seen } from './span.js';
-import { t } from '../words/words.js';
-
-/** A value holds until the next step. */
-type Step = readonly [at: number, value: number | null];
-
-interface Lane {
-  readonly name: string;
-  readonly unit: string;
-  readonly curves: readonly { readonly name: string; readonly colour: string; readonly steps: readonly Step[] }[];
-}
-
-interface Source {
-  readonly name: string;
-  readonly lanes: readonly Lane[];
-}
+import { type Word, t } from '../words/words.js';
 
 /** The width and the height of a lane's own coordinates. */
 const SIZE = 1000;
 
-const sources = computed<readonly Source[]>(() => [
-  ...(run.value?.workloads ?? []).map(ofWorkload),
-  ...(run.value?.measures ?? []).filter(({ series }) => series?.length).map(ofMeasure),
-]);
-const chosen = ofRun(0);
+const [chosenPath, chosenSeries] = [ofRun(0), ofRun(0)];
 
-export function Series() {
-  const place = chosen.value < sources.value.length ? chosen.value : 0;
-  const lanes = sources.value[place]?.lanes;
-  if (lanes === undefined) return null;
-  return (
+export const Series = () =>
+  replayed.value.length + measured.value.length === 0 ? null : (
     <div class="series">
+      <Choice label="playedPath" sources={replayed} chosen={chosenPath} />
+      <Choice label="series" sources={measured} chosen={chosenSeries} />
+    </div>
+  );
+
+interface ChoiceProps {
+  readonly label: Word;
+  readonly sources: ReadonlySignal<readonly Source[]>;
+  readonly chosen: Signal<number>;
+}
+
+function Choice({ label, sources, chosen }: ChoiceProps) {
+  const place = chosen.value < sources.value.length ? chosen.value : 0;
+  const source = sources.value[place];
+  if (source === undefined) return null;
+  return (
+    <>
       <p>
         <select
-          aria-label={t('series')}
+          aria-label={t(label)}
           value={place}
           onChange={({ currentTarget }) => {
             chosen.value = currentTarget.selectedIndex;
@@ -50,34 +47,44 @@ export function Series() {
             </option>
           ))}
         </select>
-        <Values lanes={lanes} />
+        <Values source={source} />
       </p>
-      {lanes.map((lane) => (
+      {source.lanes.map((lane) => (
         <Curves key={lane.name} lane={lane} />
       ))}
-    </div>
+    </>
   );
 }
 
-const Values = ({ lanes }: Pick<Source, 'lanes'>) => (
+const Values = ({ source: { lanes, history } }: { readonly source: Source }) => (
   <>
-    {lanes.flatMap(({ unit, curves }) =>
-      curves.map(({ name, colour, steps }) => {
-        const value = steps.findLast(([moment]) => moment <= at.value)?.[1] ?? null;
+    {history && (
+      <span>
+        {history.file} <b>{faultsAt([history], at.value).length > 0 ? dateAt(history, at.value) : t('notPlaying')}</b>
+      </span>
+    )}
+    {lanes.flatMap(({ unit, curves, spans = [] }) => [
+      ...curves.map(({ name, colour, steps, sign = '' }) => {
+        const value = valueAt(steps, at.value);
         return (
           <span key={name} style={{ color: `var(--${colour})` }}>
-            {name} <b>{value === null ? '–' : writeQuantity(value, unit)}</b>
+            {name} <b>{value === null ? '–' : sign + writeQuantity(value, unit)}</b>
           </span>
         );
       }),
-    )}
+      ...faultsAt(spans, at.value).map(({ name }) => (
+        <span key={name} class="bad">
+          <b>{name}</b>
+        </span>
+      )),
+    ])}
   </>
 );
 
-function Curves({ lane: { name, unit, curves } }: { readonly lane: Lane }) {
+function Curves({ lane: { name, unit, curves, spans } }: { readonly lane: Lane }) {
   const [from, to] = seen();
   const values = curves.flatMap(({ steps }) => steps.flatMap(([, value]) => value ?? []));
-  const [least, most] = [Math.min(0, ...values), Math.max(0, ...values)];
+  const [least, most] = [values.reduce((a, b) => Math.min(a, b), 0), values.reduce((a, b) => Math.max(a, b), 0)];
   const x = (moment: number): number => SIZE * Math.max(-1, Math.min(2, (moment - from) / (to - from)));
   const y = (value: number): number => SIZE * (1 - (value - least) / (most - least || 1));
   const path = (steps: readonly Step[]): string =>
@@ -88,6 +95,9 @@ function Curves({ lane: { name, unit, curves } }: { readonly lane: Lane }) {
         return `${start}${x(moment)} ${y(value)}H${x(steps[place + 1]?.[0] ?? moment)}`;
       })
       .join('');
+  const area = spans?.map(
+    (span) => `M${x(span.from)} 0h${Math.max(1, x(span.until) - x(span.from))}V${SIZE}H${x(span.from)}`,
+  );
   return (
     <div>
       <span>
@@ -99,41 +109,8 @@ function Curves({ lane: { name, unit, curves } }: { readonly lane: Lane }) {
         {curves.map(({ colour, steps }) => (
           <path key={colour} d={path(steps)} stroke={`var(--${colour})`} />
         ))}
+        {area && <path class="area" d={area.join('')} />}
       </svg>
     </div>
   );
-}
-
-function ofWorkload(workload: RecordedWorkload): Source {
-  const { from, intervalNs } = workload;
-  const curve = (name: string, colour: string, values: RecordedWorkload['rate']): Lane['curves'][number] => ({
-    name,
-    colour,
-    steps: [...values, null].map((value, place) => [from + place * intervalNs, value]),
-  });
-  return {
-    name: workloadName(workload),
-    lanes: [
-      {
-        name: t('latency'),
-        unit: 's',
-        curves: [curve('p99', 'warn', workload.p99), curve('p50', 'accent', workload.p50)],
-      },
-      { name: t('answers'), unit: '1/s', curves: [curve(t('answers'), 'good', workload.rate)] },
-      { name: t('failures'), unit: '', curves: [curve(t('failures'), 'bad', workload.failures)] },
-    ],
-  };
-}
-
-/** A history does not name its workloads. The outcome of a finished run does, beside the same figures. */
-function workloadName({ figures, node, container }: RecordedWorkload): string {
-  const same = run.value!.workloadFigures?.filter(
-    (each) => JSON.stringify({ ...each, name: '' }) === JSON.stringify(figures),
-  );
-  return `${same?.length === 1 ? same[0]!.name : t('workload')} (${container || nameOf(node)})`;
-}
-
-function ofMeasure({ name, label = name, unit, series = [] }: NonNullable<RunHead['measures']>[number]): Source {
-  const steps = withGaps(series).map(([seconds, value]): Step => [seconds * 1e9, value]);
-  return { name: label, lanes: [{ name: label, unit, curves: [{ name: label, colour: 'accent', steps }] }] };
 }

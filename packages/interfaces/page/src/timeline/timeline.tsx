@@ -19,7 +19,11 @@ const MARGIN = 12;
 const TOP = 20;
 const LANE = 14;
 const FAULT = 19;
-const FAULT_ROWS_MOST = 2;
+/** The timeline grows for more rows of faults than it has room for. Beyond the most, they get thinner. */
+const FAULT_ROWS = { usual: 2, most: 6 };
+/** Faults that strike once within this time get a row each. */
+const AT_ONCE_NS = 50_000_000;
+const TEXT_HEIGHT = 11;
 const PART_PIXELS = 3;
 /** Room for the text beside a tick. */
 const TICK_TEXT = 36;
@@ -29,7 +33,7 @@ const CLOCK_TICKS_NS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21
 interface Bar {
   readonly from: number;
   readonly until: number;
-  /** When the next bar begins. */
+  /** When the next bar of its row begins. */
   readonly next: number;
   readonly text: string;
   readonly colour: string;
@@ -221,7 +225,6 @@ class DrawnTimeline {
       font: `11px ${FONT}`,
       colour: colours.muted,
     });
-    const rows: number[] = [];
     const bars = replay.value?.outages.length
       ? replay.value.outages.map((each) => ({
           ...each,
@@ -238,32 +241,36 @@ class DrawnTimeline {
             ? { ...each, text: `${t('cause')}: ${faultText(each)}`, colour: colours.bad }
             : { ...each, text: faultText(each), colour: colours.warn },
         );
-    for (const [place, bar] of bars.entries()) {
-      const next = bars[place + 1]?.from ?? Infinity;
-      const until = bar.until ?? run.value!.end;
-      let row = rows.findIndex((busy) => busy <= bar.from);
-      if (row < 0) row = rows.length;
-      rows[row] = until;
-      if (row < FAULT_ROWS_MOST) this.drawBar({ ...bar, until, next }, TOP + row * FAULT, colours);
-      else this.drawBar({ ...bar, until, next, text: '' }, TOP + (FAULT_ROWS_MOST - 1) * FAULT, colours);
+    const rows = rowsOf(bars.map((bar) => ({ ...bar, until: bar.until ?? Infinity })));
+    const shown = Math.min(FAULT_ROWS.most, Math.max(1, rows.length));
+    const height = (shown * FAULT) / rows.length;
+    for (const [row, some] of rows.entries()) {
+      for (const [place, bar] of some.entries()) {
+        const [until, next] = [Math.min(bar.until, run.value!.end), some[place + 1]?.from ?? Infinity];
+        this.drawBar({ ...bar, until, next }, TOP + row * height, height, colours);
+      }
     }
-    return Math.min(FAULT_ROWS_MOST, Math.max(1, rows.length));
+    const more = Math.max(0, shown - FAULT_ROWS.usual) * FAULT;
+    this.canvas.closest<HTMLElement>('#page')?.style.setProperty('--more-faults', `${more}px`);
+    return shown;
   }
 
-  private drawBar({ from, until, next, text, colour }: Bar, y: number, colours: Colours): void {
+  private drawBar({ from, until, next, text, colour }: Bar, y: number, room: number, colours: Colours): void {
     const { context } = this;
     const [left, right] = [Math.max(SIDE, this.x(from)), Math.min(SIDE + this.width, this.x(until))];
     if (right < SIDE || left > SIDE + this.width) return;
+    const height = (room * (FAULT - 3)) / FAULT;
     context.fillStyle = colour;
     context.globalAlpha = 0.28;
     context.beginPath();
-    context.roundRect(left, y, Math.max(3, right - left), FAULT - 3, 3);
+    context.roundRect(left, y, Math.max(3, right - left), height, 3);
     context.fill();
     context.globalAlpha = 1;
-    context.fillRect(left, y, 2, FAULT - 3);
+    context.fillRect(left, y, 2, height);
+    if (room < TEXT_HEIGHT) return;
     // The text of a short bar runs on beside it.
     const textEnd = Math.max(right, Math.min(SIDE + this.width, this.x(next)));
-    write(context, left + 7, y + 8.5, {
+    write(context, left + 7, y + height / 2 + 0.5, {
       text,
       font: `11px ${FONT}`,
       colour: colours.text,
@@ -289,6 +296,18 @@ class DrawnTimeline {
       context.globalAlpha = 1;
     });
   }
+}
+
+/** Each bar takes the first row that is free. */
+function rowsOf(bars: readonly Omit<Bar, 'next'>[]): Omit<Bar, 'next'>[][] {
+  const rows: Omit<Bar, 'next'>[][] = [];
+  const endOf = ({ from, until }: Omit<Bar, 'next'>): number => Math.max(until, from + AT_ONCE_NS);
+  for (const bar of bars) {
+    const row = rows.find((some) => endOf(some.at(-1)!) <= bar.from);
+    if (row === undefined) rows.push([bar]);
+    else row.push(bar);
+  }
+  return rows;
 }
 
 /** 1, 2 or 5 times a power of ten, and at least so long. */

@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
-import type { Station } from '@netreel/console';
+import type { RecordedWorkload, Station } from '@netreel/console';
 import { placeName } from '../data/run-history.js';
-import { hosts, nameOf, selected } from './state.js';
+import { hosts, nameOf, run, selected } from './state.js';
 import { t } from '../words/words.js';
 
 /** The selected container as docker knows it: a place of a service is filled by a task with a longer name. */
@@ -25,4 +25,12 @@ export function stationName([node, name]: Station): string {
     networks.some((network) => network.name === name && network.services.length > 0)
     && !networks.some(({ endpoints }) => endpoints.some(({ container }) => container === name));
   return isBalancer ? `${name} ${t('balancer')}` : placeName(name);
+}
+
+/** A history does not name its workloads. The outcome of a finished run does, beside the same figures. */
+export function workloadName({ figures, node, container }: RecordedWorkload): string {
+  const same = run.value!.workloadFigures?.filter(
+    (each) => JSON.stringify({ ...each, name: '' }) === JSON.stringify(figures),
+  );
+  return `${same?.length === 1 ? same[0]!.name : t('workload')} (${container || nameOf(node)})`;
 }

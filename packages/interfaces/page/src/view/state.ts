@@ -6,7 +6,7 @@ import { ask, askOf, backend } from '../data/backend.js';
 import type { HostView } from '../data/host-history.js';
 import { latest } from '../data/latest.js';
 import { RunHistory } from '../data/run-history.js';
-import type { Word } from '../words/words.js';
+import { type Word, filled, seconds } from '../words/words.js';
 import type { Way } from '../trace/traced-path.js';
 
 export interface ShownRun extends RunHead, Omit<Growth, 'changes' | 'faults'> {
@@ -106,13 +106,22 @@ export function open(name: string, moment?: number, onShown?: () => void): void 
   playing.value = false;
   flows.value = [];
   let isNew = true;
+  /** The moment that was asked for, while the run has not come so far. */
+  let awaited: number | undefined;
   stopRun = followRun(name, undefined, (shown) => {
     if (isNew) {
       const start = moment ?? shown.checks.find(({ held }) => !held)?.at;
       following.value = start === undefined;
-      at.value = start ?? 0;
+      awaited = start;
     } else if (run.value?.isLive !== shown.isLive) refreshRuns().catch(showTrouble);
+    if (!isNew && at.value !== run.value?.end) awaited = undefined;
     run.value = shown;
+    if (awaited !== undefined) {
+      at.value = Math.min(awaited, shown.end);
+      if (awaited <= shown.end) awaited = undefined;
+      else if (shown.isRead && moment !== undefined)
+        trouble.value ||= filled('beyondEnd', seconds(moment), seconds(shown.end));
+    }
     if (following.value) at.value = shown.end;
     if (shown.isRead) following.value = false;
     if (!isNew) return;
@@ -141,7 +150,7 @@ export function compareWith(baseline: number | string | undefined): void {
 
 /** With `nodes`, the history numbers hosts as that list does, and leaves out those that it lacks. */
 function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run: ShownRun) => void): () => void {
-  let known: Pick<ShownRun, keyof RunHead | 'history' | 'faults' | 'cuts' | 'workloads'>;
+  let known: Pick<ShownRun, keyof RunHead | 'history' | 'faults' | 'cuts' | 'played' | 'workloads'>;
   let numbers: readonly (number | undefined)[];
   return backend.follow(name, {
     head: (head) => {
@@ -150,12 +159,13 @@ function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run
       known = { ...head, history: new RunHistory(), faults: [], workloads: [] };
       trouble.value = '';
     },
-    growth: ({ changes, workloads, faults: spans = known.faults, cuts = known.cuts ?? [], ...growth }) => {
+    growth: ({ changes, workloads, faults: spans = known.faults, cuts = known.cuts ?? [], ...rest }) => {
+      const { played = known.played ?? [], ...growth } = rest;
       for (const change of changes) {
         const node = numbers[change.node];
         if (node !== undefined) known.history.add({ ...change, node });
       }
-      known = { ...known, faults: spans, cuts, workloads: [...known.workloads, ...workloads] };
+      known = { ...known, faults: spans, cuts, played, workloads: [...known.workloads, ...workloads] };
       if (growth.trouble !== '') trouble.value = growth.trouble;
       batch(() => show({ ...known, ...growth }));
     },
