@@ -60,7 +60,7 @@ export function attempt(lab: LabCopy, scene: Scene, probe: Probe): Attempt {
   const token = EchoServer.of(lab, scene).expect((heard) => {
     log.isAnswering = true;
     // docker-proxy answers the SYN itself, so only the later packets show the whole way back.
-    if (request === undefined && heard.isServed) hops?.back.clear();
+    if (request === undefined && heard.isServed) hops?.expectAnswer();
     request ??= heard;
   });
   const messages = sizes.map((size) =>

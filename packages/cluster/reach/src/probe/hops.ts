@@ -26,6 +26,7 @@ export class Hops {
   linkMtu = Infinity;
   /** The largest packet since the last loss. */
   largestBytes = 0;
+  private isAnswerDue = false;
 
   constructor(private readonly scene: Scene) {}
 
@@ -38,7 +39,7 @@ export class Hops {
     this.largestBytes = Math.max(this.largestBytes, packet.sizeBytes);
     if (packet.tunnel === undefined && link.master === 0 && link.kind !== 'loopback')
       this.linkMtu = Math.min(this.linkMtu, link.mtu);
-    if (!isReply && packet.protocol === 'tcp' && !packet.isOpening) return;
+    if (!this.isFollowed(packet, isReply)) return;
     const shown = link.master === 0 || link.kind !== 'veth' ? link : this.scene.kernel(node)!.links.get(link.master)!;
     const hops = isReply ? this.back : this.there;
     const key = `${node} ${shown.index} ${isReply ? packet.source : packet.target}`;
@@ -48,11 +49,22 @@ export class Hops {
   /** The packet passes a switch of the underlay; `router` is the node that holds them all. */
   switched(router: number, name: string, frame: Frame, packet: Header, isReply: boolean): void {
     if (isGroupMac(read48(frame.buffer, frame.start + ETHERNET.TARGET))) return;
-    if (!isReply && packet.protocol === 'tcp' && !packet.isOpening) return;
+    if (!this.isFollowed(packet, isReply)) return;
     const hop = { host: this.scene.nodeName(router), place: switchPlace(name), kind: 'switch', ...endsOf(packet) };
     const hops = isReply ? this.back : this.there;
     const key = `${hop.place} ${isReply ? packet.source : packet.target}`;
     if (!hops.has(key)) hops.set(key, hop);
+  }
+
+  /** The way back starts over with the server's answer. */
+  expectAnswer(): void {
+    this.back.clear();
+    this.isAnswerDue = true;
+  }
+
+  /** The request's acknowledgment may be halfway back when the answer sets out. */
+  private isFollowed({ protocol, isOpening, hasData }: Header, isReply: boolean): boolean {
+    return protocol !== 'tcp' || (isReply ? !this.isAnswerDue || hasData === true : isOpening);
   }
 
   private hopAt(node: number, link: LinkRow, packet: Header): Hop {
