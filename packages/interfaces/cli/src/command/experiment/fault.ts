@@ -10,7 +10,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { problemsOf, draw, type FaultError, type KnownNodes, faultError, faultStepOf, type FaultShape, faultShape,
   historyLookup, kindOfEnd, knownOf, isFlag, caveatsOfReplay, readHistoryFile } from '@netreel/scenario';
 import { type FaultRequest, type LabState, hasContainer, inventoryOf, mustFindLab, needsInventory,
-  withNames, orderControl } from '@netreel/lab';
+  withNames, orderControl, queryControl } from '@netreel/lab';
 import type { CommandContext } from '../context.js';
 
 export function addFaultOptions(add: Command): void {
@@ -43,11 +43,19 @@ export async function addFault(context: CommandContext, command: Command,
   const read = readFault(written, known);
   const fault = !needsInventory(read) ? read
     : unflawed(withNames(read, inventory ?? await inventoryOf(state)));
-  const name = fault.id ?? Object.keys(written)[0]!;
+  const name = fault.id ?? await freeName(state, Object.keys(written)[0]!);
   const { rules, forNs } = faultStepOf(fault, name, known);
   const { replay, values } = written;
   if (typeof replay === 'string') caveatsOfReplay(replay, values, known).forEach(context.notice);
   await wishFaults(context, { add: { name, rules, ...(forNs !== undefined && { forNs }) } });
+}
+
+/** The first of `delay`, `delay-2` and so on that no active fault has. */
+async function freeName({ control }: LabState, wish: string): Promise<string> {
+  const { faults = [] } = await queryControl(control, { do: 'status' }) ?? {};
+  let name = wish;
+  for (let number = 2; faults.some((fault) => fault.name === name); number++) name = `${wish}-${number}`;
+  return name;
 }
 
 /** A fault as it was typed; a user's mistake names the option. */
