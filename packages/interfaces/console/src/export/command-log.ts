@@ -37,6 +37,8 @@ interface Entry {
   readonly container?: string;
   /** Of a line that was typed. */
   readonly result?: RecordedCommand;
+  /** The id of the exec that it started. */
+  readonly exec?: string;
 }
 
 interface Answer {
@@ -59,6 +61,7 @@ export class CommandLog implements Known {
   private readonly names = new Map<string, string>();
   private readonly specs = new Map<string, unknown>();
   private readonly execs = new Map<string, readonly string[] | undefined>();
+  private readonly execExits = new Map<string | undefined, number>();
   private readonly attached = new Map<string, readonly Input[]>();
   private readonly results: CommandResults;
   private readonly shells: ShellLog;
@@ -81,6 +84,8 @@ export class CommandLog implements Known {
     const result = this.results.take(record)!;
     if (isRecord(engineEvents, body, 'ContainerCreated') || isRecord(engineEvents, body, 'NetworkCreated')) {
       this.names.set(body.id, body.name);
+    } else if (isRecord(engineEvents, body, 'ExecEnded')) {
+      this.execExits.set(body.id, body.exitCode);
     } else if (isRecord(hostInputs, body, 'HostCommanded')) {
       this.entries.push({ at, command: body.line, endedAt: NEVER, result });
     } else if (isRecord(hostInputs, body, 'ApiCalled')) {
@@ -100,12 +105,14 @@ export class CommandLog implements Known {
 
   commands(): LoggedCommand[] {
     for (const [name, [first]] of this.attached) if (first !== undefined) this.warn(first.at, `input to ${name}`);
-    const commands = this.entries.map(({ at, endedAt, command, input = [], result }) => {
-      const exit = result?.endedAt === undefined ? 0 : result.exit;
+    const commands = this.entries.map(({ at, endedAt, command, input = [], result, exec }) => {
+      const exit = this.execExits.get(exec) ?? (result?.endedAt === undefined ? 0 : result.exit);
       if (typeof command === 'string') return { at, endedAt, exit, line: command };
-      if (input.length > 0) return { at, endedAt: NEVER, exit, line: this.piped(at, command, input) };
       const words = command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command;
-      return { at, endedAt, exit, line: dockerLine(words) };
+      const line = input.length > 0 ? this.piped(at, command, input) : dockerLine(words);
+      // A terminal ends with its window or its container, and a step's with its input.
+      if (exec !== undefined && command[1] === '-t') return { at, endedAt, exit: 0, line: `${line} || true` };
+      return { at, endedAt: input.length > 0 ? NEVER : endedAt, exit, line };
     });
     return [...commands, ...this.shells.commands()];
   }
@@ -135,7 +142,7 @@ export class CommandLog implements Known {
     else if (noun === 'exec') {
       const command = this.execs.get(id);
       if (command === undefined) this.warn(at, route);
-      else this.entries.push({ at, command, input, endedAt: NEVER });
+      else this.entries.push({ at, command, input, endedAt: NEVER, exec: id });
     } else if (verb === 'start' && last?.container === this.nameOf(id) && last.command[0] === 'create') {
       Object.assign(last, {
         endedAt,

@@ -2,6 +2,7 @@
 
 import { manifestOf, netreelLine, redactionOf, takenSteps } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
+import type { Redaction } from '@netreel/share';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import type { ExportedScenario } from '../api.js';
@@ -9,14 +10,22 @@ import { Omissions } from './omissions.js';
 import { recordedScenario } from './recorded-scenario.js';
 import { storedScenario } from './stored-scenario.js';
 
+const MASK_NOTE = '# Asterisks stand for secrets. Fill them in, or export with --with-secrets.';
+
 /** For a download, which has no option that asks for secrets. */
 export async function maskedScenario(journal: Journal, run: string, upTo: SimTime): Promise<ExportedScenario> {
   const exported = await exportScenario(journal, run, upTo);
   const redaction = await redactionOf(journal, run);
-  const text = redaction.maskScenario(exported.text);
+  const text = maskedExport(exported.text, redaction);
   const line = netreelLine('export', run, '--scenario', 'FILE', '--with-secrets');
   const masked = text === exported.text ? [] : [`secrets are masked; \`${line}\` keeps them`];
   return { text, warnings: [...redaction.mask(exported.warnings), ...masked] };
+}
+
+/** The text of an export without its secrets. If it had any, its second line says so. */
+export function maskedExport(text: string, redaction: Redaction): string {
+  const masked = redaction.maskScenario(text);
+  return masked === text ? text : masked.replace('\n', `\n${MASK_NOTE}\n`);
 }
 
 /** `file`: where the text will lie, since it names folders by their paths from there. */

@@ -77,9 +77,9 @@ export async function exportCommand(context: CommandContext, reference: string,
         break;
       }
       case 'scenario': {
-        const { exportScenario } = await import('@netreel/console');
+        const { exportScenario, maskedExport } = await import('@netreel/console');
         const { text, warnings } = await exportScenario(journal, run, span.upTo, file);
-        const masked = known?.maskScenario(text) ?? text;
+        const masked = known === undefined ? text : maskedExport(text, known);
         if (masked !== text && !withoutSecrets) throw refusalToPassOn(file, known!.describe() ?? 'a password');
         for (const warning of warnings) context.notice(known?.mask(warning) ?? warning);
         const foreign = [...untrustedChecks(context.paths, await manifestOf(journal, run)).keys()];
