@@ -1,7 +1,7 @@
 // The console as people use it, in a real browser: recorded runs, findings and reports.
 
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import type { EventLine, EventLines } from '@netreel/console';
@@ -25,6 +25,7 @@ steps:
 `;
 const FRAGILE = `name: fragile
 hosts: 2
+share: ./site
 steps:
   - host1: sleep 2; ping -c 1 -W 1 192.168.65.12
 explore: { faults: 2, between: [500ms, 1s], lasting: [10s, 20s], kinds: [partition] }
@@ -258,6 +259,7 @@ inBrowser('a recorded run', () => {
   it('shows findings as they come, runs one, and tells when it became likely', async () => {
     await showTab('Findings');
     await see('.hint', 'No search yet');
+    mkdirSync(join(folder, 'site'));
     await call(
       'explore',
       written('fragile.yaml', FRAGILE),
@@ -274,6 +276,12 @@ inBrowser('a recorded run', () => {
     await button('When did it become likely?').click();
     await see('.likelihood button', '100 %');
     await expectAccessible();
+  });
+
+  it('saves a finding that runs where the page says', async () => {
+    await see('.finding', `Save it beside ${join(folder, 'fragile.yaml')}`);
+    const saved = written('saved.yaml', String(await downloaded('Save scenario')));
+    expect(await call('run', saved)).toMatchObject({ status: 1, stdout: expect.stringMatching(/✗.*ping/) });
   });
 });
 

@@ -1,7 +1,7 @@
 // Turns findings into scenario files that reproduce them, and into the records that describe them.
 
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { type GeneratedFiles, fileIdentity, makeFolder } from '@netreel/errors';
 import type { Trial } from '@netreel/schedules';
 import type { ReportRedaction } from '@netreel/share';
@@ -37,12 +37,12 @@ export class FindingWriter {
     const { run, seed, drawn, trial, causes, after, shrinkRuns, unfinished } = finding;
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
     const wish = nameOf(failure, finding);
-    const { name, file, scenario } = this.save(wish, trial, seed, failure.isOfTests === true, [
+    const saved = this.save(wish, trial, seed, failure.isOfTests === true, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
     ]);
-    return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
+    return { ...failure, ...saved, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial),
       ...(finding.stacks && this.redaction.mask({ stacks: finding.stacks, stackLines: stackLinesOf(finding) })),
       ...(finding.cause && { cause: finding.cause }),
       ...(finding.needsStrictDisk && { needsStrictDisk: true }),
@@ -59,7 +59,7 @@ export class FindingWriter {
 
   /** Writes the first free one of `wish`, `wish-2` and so on. */
   private save(wish: string, trial: Trial, seed: number, keepsBounds: boolean, about: readonly string[]):
-    { readonly name: string; readonly file: string; readonly scenario: string } {
+    Pick<FindingRecord, 'name' | 'file' | 'scenario' | 'movedScenario'> {
     const whole = this.written.contentOf(trial, seed);
     // The search has not judged these bounds, and the file has to pass once the cause is fixed.
     const judged = isVaried(trial) && !keepsBounds ? withoutBounds(whole) : whole;
@@ -79,7 +79,8 @@ export class FindingWriter {
       this.files.write(fileIn(folder, name), text, { mode: 0o600 });
     }
     const [folder, scenario] = [...texts][0]!;
-    return { name, file: fileIn(folder, name), scenario };
+    const movedScenario = textIn(dirname(this.scenario));
+    return { name, file: fileIn(folder, name), scenario, ...(movedScenario !== scenario && { movedScenario }) };
   }
 
   /** An earlier finding is replaced, unless it was edited or is the scenario of this search. */

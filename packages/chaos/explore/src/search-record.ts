@@ -59,6 +59,8 @@ export interface FindingRecord extends FailureJson {
   /** The scenario that reproduces it: absolute path, and text, as a later search may overwrite the file. */
   readonly file: string;
   readonly scenario: string;
+  /** That text with its paths counted from the searched file's folder; absent if it is the same. */
+  readonly movedScenario?: string;
   /** A recorded run of that scenario. Absent with `--no-record`; the run may have been removed since. */
   readonly recordedRun?: string;
   /** The same schedule lacks the failure without the setting `strict-disk`. */

@@ -86,7 +86,7 @@ export { callWords } from './timeline/call-words.js';
 export { ChangeSummary } from './timeline/change-summary.js';
 export { DeadContainers } from './checks/dead-containers.js';
 export { faultsAt } from './faults-at.js';
-export { labFacts } from './map/lab-facts.js';
+export { tableFacts } from './map/table-facts.js';
 export { type FactDifference, type StateFact, factDifferences, mapFacts } from './map/map-facts.js';
 export { detailLines, effectText, isPredicted, lengthText } from './outage-words.js';
 export { TerminalLines } from './timeline/terminal-lines.js';

@@ -209,13 +209,21 @@ export interface Namespace {
 export interface Difference {
   /** Null if the histories are equal. `sequence` is null where this run has no record at that moment. */
   readonly first: { readonly at: number; readonly node: number; readonly sequence: number | null } | null;
-  /** The first command, fault or change that only one of the runs has. Null if they differ in none. */
+  /** The first fault or change that only one of the runs has. Null if they differ in none. */
   readonly change: {
     readonly run: string;
     readonly at: number;
     readonly node: number;
     readonly sequence: number;
   } | null;
+  /** What `netreel diff OTHER RUN` lists. `entries` are the first of `count`, each as its lines. */
+  readonly outcomes: readonly {
+    readonly part: 'checks' | 'commands' | 'answers';
+    readonly count: number;
+    readonly entries: readonly (readonly string[])[];
+  }[];
+  /** What was not compared. */
+  readonly limits: readonly string[];
 }
 
 export interface ExportedScenario {

@@ -1,52 +1,75 @@
-// How two runs, or two moments, differ.
+// How two runs differ.
 
-import { isDeepStrictEqual } from 'node:util';
-import { hostEvents, hostInputs } from '@netreel/host/records';
-import { type OpenedRun, partingsOf, recordsInOrder } from '@netreel/lab';
-import { type HistoryRecord, isRecord } from '@netreel/sim';
-import { ChangeSummary, type Placed, type StateFact, earliest, labFacts } from '@netreel/views';
+import { describeFault, ruleOf } from '@netreel/host';
+import { type OpenedRun, outcomeDifferences, partingsOf, recordsInOrder } from '@netreel/lab';
+import { ChangeSummary, Timeline, earliest } from '@netreel/views';
 import type { Difference } from './api.js';
 
-export async function factsAt({ lab, seeker }: OpenedRun, at: number): Promise<StateFact[]> {
-  return labFacts((await seeker.tablesAt(at, [...lab.nodes.keys()])).fold);
-}
+type Change = NonNullable<Difference['change']>;
+
+const ENTRIES_MAX = 100;
+/** These change what users have set up, though no host's network. */
+const SET_UP = /^(Volume(Created|Removed)|Store(Network|Secret|Node|Cluster)(Created|Updated|Removed))$/;
+/** Ids, MACs and pids depend on the seed and on all that ran before. */
+const DRAWN = /\b[0-9a-z]{25}\b|[0-9a-f]{7,}|(?:[0-9a-f]{2}:){5}[0-9a-f]{2}|pid \d+/g;
 
 export async function differenceOf(shown: OpenedRun, other: OpenedRun): Promise<Difference> {
   const { partings } = await partingsOf(shown.seeker, other.seeker);
   const parting = earliest(partings.filter((each) => each !== undefined));
-  if (parting === undefined) return { first: null, change: null };
+  if (parting === undefined) return { first: null, change: null, outcomes: [], limits: [] };
   const { at, node, first } = parting;
+  const { limits, ...found } = await outcomeDifferences(other.seeker, shown.seeker, ({ run }) => run);
   return {
     first: { at, node, sequence: first?.at === at ? first.sequence : null },
-    change: await firstChange(shown, other, at),
+    change: firstUnmatched(await changesOf(shown, at), await changesOf(other, at)),
+    outcomes: (['checks', 'commands', 'answers'] as const)
+      .filter((part) => found[part].length > 0)
+      .map((part) => ({ part, count: found[part].length, entries: found[part].slice(0, ENTRIES_MAX) })),
+    limits,
   };
 }
 
-/** Histories part as soon as a terminal is opened or a lab waits longer, which tells a user nothing. */
-async function firstChange(shown: OpenedRun, other: OpenedRun, from: number): Promise<Difference['change']> {
-  const sides = [changesOf(shown, from), changesOf(other, from)] as const;
-  const essence = (placed: Placed | undefined) => placed && [placed.node, placed.record.at, placed.record.body];
-  try {
-    for (;;) {
-      const [ours, theirs] = [(await sides[0].next()).value, (await sides[1].next()).value];
-      if (ours === undefined && theirs === undefined) return null;
-      if (isDeepStrictEqual(essence(ours), essence(theirs))) continue;
-      const isOurs = theirs === undefined || (ours !== undefined && ours.record.at <= theirs.record.at);
-      const { node, record } = isOurs ? ours! : theirs;
-      return { run: (isOurs ? shown : other).manifest.run, at: record.at, node, sequence: record.sequence };
+/** By what they did. Histories part as soon as a terminal opens or a lab waits longer, which tells a user nothing. */
+async function changesOf({ lab, seeker }: OpenedRun, from: number): Promise<Map<string, Change[]>> {
+  const { journal, run } = seeker;
+  const { fold, numbers } = await seeker.tablesAt(Math.max(0, from - 1), [...lab.nodes.keys()]);
+  const timeline = new Timeline(lab, fold);
+  const changes = new Map<string, Change[]>();
+  const faults = new Map<unknown, string>();
+  for await (const batch of recordsInOrder(journal, run, lab, { from, numbers })) {
+    for (const placed of batch) {
+      const { node, record } = placed;
+      const { at, sequence, body } = record;
+      if (!ChangeSummary.counts(record) && !SET_UP.test(body.type)) {
+        timeline.pass(placed);
+        continue;
+      }
+      let text = timeline.tell(placed).text.replace(DRAWN, '');
+      // A fault's line has its name and its end.
+      if (body.type === 'FaultAdded' && 'rule' in body) {
+        const rule = ruleOf(body.rule);
+        faults.set(rule.id, (text = describeFault(rule)));
+      } else if (body.type === 'FaultRemoved' && 'id' in body) text = faults.get(body.id) ?? text;
+      changes.getOrInsert(`${node} ${body.type} ${text}`, []).push({ run, at, node, sequence });
     }
-  } finally {
-    for (const side of sides) await side.return(undefined);
   }
+  return changes;
 }
 
-async function* changesOf({ lab, seeker }: OpenedRun, from: number): AsyncGenerator<Placed, undefined> {
-  const { numbers } = await seeker.tablesAt(Math.max(0, from - 1), [...lab.nodes.keys()]);
-  for await (const batch of recordsInOrder(seeker.journal, seeker.run, lab, { from, numbers }))
-    yield* batch.filter(({ record }) => isTelling(record));
+/** The earliest change that one run has more often than the other, at whatever time. */
+function firstUnmatched(ours: Map<string, Change[]>, theirs: Map<string, Change[]>): Change | null {
+  const unmatched = [...new Set([...ours.keys(), ...theirs.keys()])].flatMap((key) => {
+    const [one = [], other = []] = [ours.get(key), theirs.get(key)];
+    if (one.length === other.length) return [];
+    const [more, fewer] = one.length > other.length ? [one, other] : [other, one];
+    const distance = (change: Change, place: number): number => Math.abs(change.at - fewer[place]!.at);
+    // It is the first whose successor is nearer to the other run's change.
+    return more.find(
+      (each, place) => place === fewer.length || distance(more[place + 1]!, place) < distance(each, place),
+    )!;
+  });
+  return (
+    unmatched.sort((one, other) => one.at - other.at || one.node - other.node || one.sequence - other.sequence)[0]
+    ?? null
+  );
 }
-
-const isTelling = (record: HistoryRecord): boolean =>
-  ChangeSummary.counts(record)
-  || isRecord(hostInputs, record.body, 'HostCommanded')
-  || isRecord(hostEvents, record.body, 'ShellLineBegan');

@@ -2,12 +2,12 @@
 
 import { readTarget } from '@netreel/reach';
 import { outputMask } from '@netreel/share';
-import { QUIET_KINDS, RECORD_KINDS, factDifferences } from '@netreel/views';
+import { QUIET_KINDS, RECORD_KINDS, type StateFact, factDifferences, tableFacts } from '@netreel/views';
 import type { WebSocket } from 'ws';
 import type { EventLines, Flows, Packets, Trace } from './api.js';
 import { captureOf } from './capture.js';
 import { causesFor } from './causes.js';
-import { differenceOf, factsAt } from './differences.js';
+import { differenceOf } from './differences.js';
 import { maskedScenario } from './export/scenario.js';
 import { PACKET_LAG_NS } from './live-packets.js';
 import type { PacketList } from './packets.js';
@@ -30,12 +30,15 @@ const KEYWORD_FIELDS = ['networkId', 'base64'];
 
 const ofRun =
   (answer: (run: ServedRun, request: ApiRequest) => object | Promise<object>) =>
-  async (request: ApiRequest): Promise<object> => {
-    const run = await request.runs.get(request.parameters.text('RUN'));
-    // A follower is told when there is more; any other client expects all that is recorded.
-    if (!run.feed.isFollowed) await run.feed.update();
-    return outputMask.mask(await answer(run, request), KEYWORD_FIELDS);
-  };
+  async (request: ApiRequest): Promise<object> =>
+    outputMask.mask(await answer(await runIn('RUN', request), request), KEYWORD_FIELDS);
+
+async function runIn(parameter: string, { runs, parameters }: ApiRequest): Promise<ServedRun> {
+  const run = await runs.get(parameters.text(parameter));
+  // A follower is told when there is more; any other client expects all that is recorded.
+  if (!run.feed.isFollowed) await run.feed.update();
+  return run;
+}
 
 export const RUN_ROUTES: readonly Route[] = [
   {
@@ -212,30 +215,26 @@ export const RUN_ROUTES: readonly Route[] = [
     about: 'Where the histories of two runs first differ.',
     takes: { other: 'a run with the same nodes' },
     returns:
-      '`{ first: { at, node, sequence }, change: { run, at, node, sequence } }`; `first` is null for equal histories. '
-      + '`change` is the first command, fault or change that only `run` has, or null',
-    answer: ofRun(async ({ opened }, { runs, parameters }) =>
-      differenceOf(opened, (await runs.get(parameters.text('other'))).opened),
-    ),
+      '`{ first: { at, node, sequence }, change: { run, at, node, sequence }, outcomes, limits }`; `first` is null for '
+      + 'equal histories. `change` is the first fault or change that only `run` has at any time, or null. '
+      + '`outcomes` has the checks, commands and answers that `netreel diff` lists, as `[{ part, count, entries }]`',
+    answer: ofRun(async ({ opened }, request) => differenceOf(opened, (await runIn('other', request)).opened)),
   },
   {
     method: 'GET',
     path: '/api/runs/RUN/changes',
-    about:
-      'The containers, services, networks and volumes in which two moments differ, as `netreel diff` compares them.',
+    about: "The faults and Docker's objects in which two moments differ, as `netreel diff` compares them.",
     takes: {
       at: 'the moment (default: the end of the run)',
       other: 'the run to compare with (default: this one)',
       since: 'the moment of that run (default: `at`)',
     },
     returns: '`[{ host, container, name, was, is }]`; `was` or `is` is absent where that moment lacks the item',
-    answer: ofRun(async (run, { runs, parameters }) => {
+    answer: ofRun(async (run, request) => {
+      const { parameters } = request;
       const at = parameters.number('at', run.feed.end);
-      const other = parameters.text('other') === '' ? run : await runs.get(parameters.text('other'));
-      return factDifferences(
-        await factsAt(other.opened, parameters.number('since', at)),
-        await factsAt(run.opened, at),
-      );
+      const other = parameters.text('other') === '' ? run : await runIn('other', request);
+      return factDifferences(await factsAt(other, parameters.number('since', at)), await factsAt(run, at));
     }),
   },
   {
@@ -262,6 +261,10 @@ export const RUN_ROUTES: readonly Route[] = [
     }),
   },
 ];
+
+async function factsAt({ opened: { lab, seeker } }: ServedRun, at: number): Promise<StateFact[]> {
+  return tableFacts((await seeker.tablesAt(at, [...lab.nodes.keys()])).fold);
+}
 
 function trace({ tracer, feed }: ServedRun, { parameters, signal }: ApiRequest): Promise<Trace> {
   const [from, target] = [parameters.text('from'), readTarget(parameters.text('target'))];

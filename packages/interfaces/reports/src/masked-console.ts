@@ -51,10 +51,11 @@ function maskedSearch(search: SearchRecord, redaction: ReportRedaction): SearchR
   const mask = (text: string): string => redaction.mask(text);
   return redaction.mask({
     ...search,
-    findings: search.findings.map(({ scenario, ...finding }) => ({
-      ...finding,
-      scenario: mask(maskedScenario(scenario, mask)) === scenario ? scenario : '',
-    })),
+    findings: search.findings.map(({ movedScenario, ...finding }) =>
+      mask(maskedScenario(finding.scenario, mask)) === finding.scenario
+        ? { ...finding, ...(movedScenario !== undefined && { movedScenario }) }
+        : { ...finding, scenario: '' },
+    ),
   });
 }
 

@@ -1,6 +1,6 @@
 // How long the fault of a step was in force.
 
-import { type FaultRule, hasTrait } from '@netreel/host';
+import { strikesOnce } from '@netreel/host';
 import { NEVER, type SimTime } from '@netreel/sim';
 import type { FaultStep, StepResult } from '@netreel/world';
 
@@ -22,11 +22,4 @@ export function endOfEffect(result: StepResult, results: readonly StepResult[]):
   if (forNs === undefined && rules.every(strikesOnce)) return result.startedAt;
   const spentAt = (id: string): SimTime => results.find((each) => each.spentAt?.[id])?.spentAt![id] ?? NEVER;
   return Math.min(endOfFault(result, results), Math.max(...rules.map(({ id }) => spentAt(id))));
-}
-
-/** Such as a kill: the rule acts when it is added, and nothing is left for its end. */
-export function strikesOnce(rule: FaultRule): boolean {
-  const { effect, until } = rule;
-  const actsLater = effect.kind === 'after-file-calls' || ('restore' in effect && effect.restore === true);
-  return until >= NEVER && !actsLater && hasTrait(rule, 'isMomentary');
 }

@@ -6,7 +6,8 @@ import type { FaultRule, InsideMatch, TrafficMatch } from './rule.js';
 
 const some = (names: readonly string[], all: string): string => (names.length === 0 ? all : names.join(', '));
 
-function trafficText(traffic: TrafficMatch): string {
+/** Such as `udp port 53`; empty for all traffic. */
+export function trafficText(traffic: TrafficMatch): string {
   const { kinds, plane, protocol, ports, subnets, networks, about, bytesLeast, bytesMost, opening } = traffic;
   return [
     kinds?.join(', '), plane === undefined ? undefined : `${plane} plane`, protocol,

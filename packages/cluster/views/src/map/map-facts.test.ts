@@ -5,6 +5,12 @@ const container = (name: string, image: string, ...settings: readonly (readonly 
   ...settings.map(([key, value]) => ({ host: 'a', name: `${key} of ${name}`, value, owner: name })),
 ];
 
+it('compares a secret, and does not show it', () => {
+  const [first, second] = ['b2xk', 'bmV3'].map((value) => [{ host: '', name: 'Data', value, isSecret: true }]);
+  expect(factDifferences(first!, second!)).toEqual([{ host: '', name: 'Data', was: '***', is: '*** (other)' }]);
+  expect(factDifferences(first!, first!)).toEqual([]);
+});
+
 it('has every setting of what both states have, and one line for what only one has', () => {
   const first = [
     ...container('web', 'nginx', ['cmd', 'x'], ['tty', 'false']),

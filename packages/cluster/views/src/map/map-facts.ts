@@ -10,8 +10,10 @@ export interface StateFact {
   /** Such as `container web on bridge`, or `cmd of web`. */
   readonly name: string;
   readonly value: string;
-  /** The container or service whose setting it is. Settings are compared only if both states have their owner. */
+  /** The row whose field it is. Fields are compared only if both states have their owner. */
   readonly owner?: string;
+  /** The value is compared, and never shown. */
+  readonly isSecret?: boolean;
 }
 
 /** A value is absent where that state lacks the fact. */
@@ -43,9 +45,11 @@ export function factDifferences(first: readonly StateFact[], second: readonly St
   const byKey = (facts: readonly StateFact[]) => new Map(facts.map((fact) => [`${fact.host} ${fact.name}`, fact]));
   const [before, now] = [byKey(first), byKey(second)];
   const owners = [first, second].map((facts) => new Set(facts.map(({ owner }) => owner)));
-  return [...new Map([...before, ...now])].flatMap(([key, { host, container, name, owner }]) => {
+  return [...new Map([...before, ...now])].flatMap(([key, { host, container, name, owner, isSecret }]) => {
     const [was, is] = [before.get(key)?.value, now.get(key)?.value];
     const isComparable = owner === undefined || owners.every((known) => known.has(owner));
-    return was === is || !isComparable ? [] : { host, ...(container !== undefined && { container }), name, was, is };
+    if (was === is || !isComparable) return [];
+    const values = isSecret ? { was: was && '***', is: is && '*** (other)' } : { was, is };
+    return { host, ...(container !== undefined && { container }), name, ...values };
   });
 }

@@ -11,7 +11,14 @@ import type {
   RunList,
   RunSnapshot,
 } from '@netreel/console';
-import { conclusionOf, factDifferences, linkLoadsIn, mapFacts, verdictOfChecks } from '@netreel/views/browser';
+import {
+  conclusionOf,
+  factDifferences,
+  faultsAt,
+  linkLoadsIn,
+  mapFacts,
+  verdictOfChecks,
+} from '@netreel/views/browser';
 import type { Backend, Query } from './backend.js';
 import { placeAfter } from './host-history.js';
 import { RunHistory } from './run-history.js';
@@ -65,7 +72,11 @@ function factsAt(run: RunSnapshot, at: number): ReturnType<typeof mapFacts> {
     histories.set(run, new RunHistory());
     for (const change of run.growth.changes) histories.get(run)!.add(change);
   }
-  return [...histories.get(run)!.at(at).values()].flatMap(mapFacts);
+  const faults = faultsAt(run.growth.faults ?? [], Math.min(at, run.growth.end));
+  return [
+    ...faults.map(({ kind, where }) => ({ host: '', name: `fault ${kind} ${where}`, value: 'active' })),
+    ...[...histories.get(run)!.at(at).values()].flatMap(mapFacts),
+  ];
 }
 
 function density(run: RunSnapshot, query: Query): Density {

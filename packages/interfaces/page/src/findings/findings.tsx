@@ -9,7 +9,7 @@ import { written } from '../inspector/command.js';
 import { download } from '../data/download.js';
 import { open, refreshRuns, runs, showTrouble } from '../view/state.js';
 import { Violation } from './violation.js';
-import { count, seconds, t } from '../words/words.js';
+import { count, filled, seconds, t } from '../words/words.js';
 
 const POLL_MS = 1_000;
 
@@ -61,7 +61,7 @@ export function Findings() {
             )}
           </div>
           {search.findings.map((finding) => (
-            <Finding key={finding.name} search={search.id} finding={finding} />
+            <Finding key={finding.name} search={search} finding={finding} />
           ))}
           {search.undecided?.groups.map((group) => (
             <Undecided key={`${group.check} ${group.reason}`} group={group} />
@@ -98,8 +98,8 @@ function lastObject<T>({ stdout, stderr }: CommandResult): T {
   return JSON.parse(stdout.trimEnd().split('\n').at(-1)!) as T;
 }
 
-function Finding({ search, finding }: { readonly search: string; readonly finding: FindingRecord }) {
-  const { name, at, file, scenario } = finding;
+function Finding({ search, finding }: { readonly search: SearchRecord; readonly finding: FindingRecord }) {
+  const { name, at, file, scenario, movedScenario } = finding;
   const recorded = useSignal(finding.recordedRun);
   const words = useSignal<readonly string[]>(['run', backend.isReport && scenario !== '' ? `${name}.yaml` : file]);
   const isBusy = useSignal(false);
@@ -119,7 +119,7 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
     ((currentTarget as Node).getRootNode() as Document | ShadowRoot).getElementById('page')?.scrollIntoView();
   };
   const runAgain = act(['run', file], async () => {
-    recorded.value = lastObject<{ run: string }>(await ask(`searches/${search}/run`, {}, { finding: name })).run;
+    recorded.value = lastObject<{ run: string }>(await ask(`searches/${search.id}/run`, {}, { finding: name })).run;
     await refreshRuns();
     open(recorded.value, at);
   });
@@ -157,8 +157,9 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
         {scenario === '' ? (
           <span class="muted">{t('scenarioLeftOut')}</span>
         ) : (
-          <button onClick={() => download(`${name}.yaml`, scenario)}>{t('saveScenario')}</button>
+          <button onClick={() => download(`${name}.yaml`, movedScenario ?? scenario)}>{t('saveScenario')}</button>
         )}
+        {movedScenario !== undefined && <span class="muted">{filled('saveBeside', search.file)}</span>}
         {isBusy.value && <progress aria-label={t('running')} />}
         <code class="muted">{written(words.value)}</code>
       </div>

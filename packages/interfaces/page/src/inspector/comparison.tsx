@@ -3,20 +3,17 @@
 import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Difference, FactDifference } from '@netreel/console';
-import { faultsAt } from '@netreel/views/browser';
 import { askOf, backend } from '../data/backend.js';
 import { placeName } from '../data/run-history.js';
 import { useAnswer } from '../data/use-answer.js';
 import { Causes } from '../dock/events.js';
 import { byName } from '../map/layout.js';
-import { faultText } from '../view/faults.js';
 import { momentText } from '../view/replay.js';
 import { runTitle } from '../view/run-title.js';
 import {
   at,
   compareWith,
   compared,
-  faults,
   otherName,
   otherRun,
   refreshRuns,
@@ -36,12 +33,13 @@ export const isComparing = computed(() => compared.value !== undefined || otherN
 /** `HOST/PLACE` of each container that differs, for the map. */
 export const changedPlaces = signal<ReadonlySet<string> | undefined>(undefined);
 
-const baselineFaults = computed(() =>
-  faultsAt(otherRun.value?.faults ?? faults.value, compared.value ?? at.value)
-    .map(faultText)
-    .join('; '),
-);
-const shownFaults = computed(() => faultsAt(faults.value, at.value).map(faultText).join('; '));
+/** The end of the other run, if the shown moment is later. */
+const otherEnd = computed(() => {
+  const other = otherRun.value;
+  return other !== undefined && (other.isRead || other.isLive) && other.end < at.value ? other.end : undefined;
+});
+
+const PARTS = { checks: 'checks', commands: 'commands', answers: 'apiAnswers' } as const;
 
 const keyOf = ({ host, container }: FactDifference): string => `${host}/${placeName(container ?? '')}`;
 
@@ -73,6 +71,7 @@ export function Comparison() {
           ))}
       </select>
       {otherRun.value && run.value && <ComparedMeasures other={otherRun.value} shown={run.value} />}
+      {otherEnd.value !== undefined && <p class="hint">{filled('otherEnds', momentText(otherEnd.value))}</p>}
       <Changes key={`${otherName.value} ${compared.value}`} />
       {otherName.value !== undefined && !backend.isReport && <FirstDifference key={otherName.value} />}
     </div>
@@ -100,26 +99,19 @@ function Changes() {
   );
   const found = answer.value;
   if (!Array.isArray(found)) return <p class="hint">{found?.message ?? t('reading')}</p>;
-  const haveSameFaults = baselineFaults.value === shownFaults.value;
   const places = [...new Set(found.map(keyOf))].sort(byName.compare);
   return (
     <ul>
-      {!haveSameFaults && (
-        <li>
-          {t('faults')}
-          <Change was={baselineFaults.value || undefined} is={shownFaults.value || undefined} />
-        </li>
-      )}
       {places.slice(0, SHOWN_MAX).map((place) => (
         <Place key={place} differences={found.filter((each) => keyOf(each) === place)} />
       ))}
       {places.length > SHOWN_MAX && <li class="muted">+ {count(places.length - SHOWN_MAX)}</li>}
-      {found.length === 0 && haveSameFaults && <li class="muted">{t(backend.isReport ? 'sameMap' : 'same')}</li>}
+      {found.length === 0 && <li class="muted">{t(backend.isReport ? 'sameMap' : 'same')}</li>}
     </ul>
   );
 }
 
-/** Those of one container's place, of one host, or of the swarm. */
+/** Those of one container's place, of one host, or of the whole lab. */
 function Place({ differences }: { readonly differences: readonly FactDifference[] }) {
   const { host, container = '' } = differences[0]!;
   const node = run.value!.nodes.findIndex(({ name }) => name === host);
@@ -140,7 +132,7 @@ function Place({ differences }: { readonly differences: readonly FactDifference[
   );
 }
 
-const Change = ({ name, was, is }: Partial<Pick<FactDifference, 'name' | 'was' | 'is'>>) => (
+const Change = ({ name, was, is }: Pick<FactDifference, 'name' | 'was' | 'is'>) => (
   <small>
     {name}
     {was !== undefined && <del>{was}</del>}
@@ -154,14 +146,39 @@ function FirstDifference() {
     (other, name) => askOf<Difference>(name, 'difference', { other }),
   );
   if (value === undefined || value instanceof Error) return <p class="hint">{value?.message ?? t('reading')}</p>;
-  const { first, change } = value;
+  const { first, change, outcomes, limits } = value;
   if (first === null) return <p class="hint">{t('equalHistories')}</p>;
-  if (change === null) return <p class="hint">{filled('noTellingDifference', momentText(first.at, 6))}</p>;
   return (
     <>
-      <h2>{t('firstDifference')}</h2>
-      <p class="hint">{filled('onlyIn', change.run === runName.value ? t('thisRun').toLowerCase() : change.run)}</p>
-      <Causes run={change.run} node={change.node} sequence={change.sequence} />
+      {change === null ? (
+        <p class="hint">{filled('noTellingDifference', momentText(first.at, 6))}</p>
+      ) : (
+        <>
+          <h2>{t('firstDifference')}</h2>
+          <p class="hint">{filled('onlyIn', change.run === runName.value ? t('thisRun').toLowerCase() : change.run)}</p>
+          <Causes run={change.run} node={change.node} sequence={change.sequence} />
+        </>
+      )}
+      {outcomes.length > 0 && <h2>{t('outcomes')}</h2>}
+      {outcomes.map(({ part, count: all, entries }) => (
+        <details key={part} open={part === 'checks'}>
+          <summary>
+            {t(PARTS[part])} {count(all)}
+          </summary>
+          <ul>
+            {entries.map(([title, ...lines], place) => (
+              <li key={place}>
+                {title}
+                {lines.map((line) => (
+                  <small key={line}>{line}</small>
+                ))}
+              </li>
+            ))}
+            {all > entries.length && <li class="muted">+ {count(all - entries.length)}</li>}
+          </ul>
+        </details>
+      ))}
+      {limits.length > 0 && <p class="hint">{limits.join('; ')}</p>}
     </>
   );
 }

@@ -6,7 +6,8 @@ import type { Printed, Trace } from '@netreel/console';
 import { askOf } from '../data/backend.js';
 import { byName } from '../map/layout.js';
 import { placeName } from '../data/run-history.js';
-import { at, following, hosts, ofRun, playing, runName, tracedWays } from '../view/state.js';
+import { at, following, hosts, playing, runName, tracedWays } from '../view/state.js';
+import { draft, from, target } from './ends.js';
 import { TraceAnswer } from './trace-answer.js';
 import { type Way, waysOf } from './traced-path.js';
 import { useAnswer } from '../data/use-answer.js';
@@ -19,11 +20,6 @@ interface Party {
   readonly host: string;
   readonly container: string;
 }
-
-const from = ofRun('');
-const target = ofRun('');
-/** The target's text while it is edited. */
-const draft = ofRun('');
 
 const parties = computed((): readonly Party[] => {
   const views = [...hosts.value.values()];

@@ -1,8 +1,9 @@
-// The address holds the view: run, moment, selection, tab and comparison. A change of the moment alone replaces the
-// browser's entry, so that Back undoes the other choices.
+// The address holds the view: run, moment, selection, tab, trace and comparison. A change of the moment alone replaces
+// the browser's entry, so that Back undoes the other choices.
 
 import { batch, computed, effect } from '@preact/signals';
 import { latest } from '../data/latest.js';
+import * as ends from '../trace/ends.js';
 import { type Word, typed } from '../words/words.js';
 import {
   at,
@@ -36,6 +37,8 @@ const choices = computed(() => {
     edge: part?.edge,
     vertex: part?.vertex,
     tab: panel.value,
+    from: ends.from.value || undefined,
+    target: ends.target.value || undefined,
     compare: otherName.value,
     since: compared.value === undefined ? undefined : typed(compared.value),
   };
@@ -98,6 +101,8 @@ function showChoices(query: URLSearchParams, tabs: readonly Word[]): void {
   batch(() => {
     selected.value = node < 0 ? undefined : { node, container: query.get('container') ?? '' };
     panel.value = tabs.find((tab) => tab === query.get('tab')) ?? panel.value;
+    ends.from.value = query.get('from') ?? '';
+    ends.target.value = ends.draft.value = query.get('target') ?? '';
     if (baseline !== (otherName.value ?? compared.value)) compareWith(baseline);
   });
   const part = (['edge', 'vertex'] as const).find((name) => query.has(name));

@@ -1,5 +1,6 @@
 // All effects, and the questions that their declarations answer.
 
+import { NEVER } from '@netreel/sim';
 import type { FaultRule } from '../rule.js';
 import { CLOCK_EFFECTS, type ClockEffect } from './clocks.js';
 import { CONTAINER_EFFECTS, type ContainerEffect } from './containers.js';
@@ -55,3 +56,10 @@ export const isAboutTraffic = (rule: FaultRule): rule is FaultRule & { readonly 
 /** Whether a rule that has dropped a packet drops every equal one. */
 export const strikesAlways = (rule: FaultRule): boolean =>
   !isAboutTraffic(rule) || (rule.chancePpm >= ALWAYS_PPM && rule.count === 0 && !hasTrait(rule, 'sparesSome'));
+
+/** Such as a kill: the rule acts when it is added, and nothing is left for its end. */
+export function strikesOnce(rule: FaultRule): boolean {
+  const { effect, until } = rule;
+  const actsLater = effect.kind === 'after-file-calls' || ('restore' in effect && effect.restore === true);
+  return until >= NEVER && !actsLater && hasTrait(rule, 'isMomentary');
+}

@@ -4,8 +4,9 @@ import { historyCodec, historyHash, recordDifferences } from '@netreel/protocol'
 import { type HistoryRecord, formatTime } from '@netreel/sim';
 import { Consequences, type Parting, earliest } from '@netreel/views';
 import { EXIT } from '@netreel/errors';
-import { RestoreError, openRun, wholeRecords, partingsOf, type JournalChoice, withRun, causeChain } from '@netreel/lab';
-import { type ComparedRun, differenceLines, fieldLine } from '../../report/differences.js';
+import { RestoreError, openRun, wholeRecords, partingsOf, type JournalChoice, withRun, causeChain,
+  fieldLine } from '@netreel/lab';
+import { type ComparedRun, differenceLines } from '../../report/differences.js';
 import type { CommandContext } from '../context.js';
 
 export async function diffCommand(context: CommandContext, first: string, second: string,

@@ -1,9 +1,8 @@
 // Faults as people gave them. A partition is two rules, and every node records each: here it is one span.
 
-import { type FaultRule, STRUCK_SUFFIX, declarationOf, isIsolation } from '@netreel/host';
+import { type FaultRule, STRUCK_SUFFIX, declarationOf, isIsolation, strikesOnce, trafficText } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
 import { writeQuantity } from '@netreel/views';
-import { strikesOnce } from '../../fault-span.js';
 
 export interface FaultSpan {
   /** `fault-1`, as `netreel fault rm` knows it. */
@@ -13,7 +12,7 @@ export interface FaultSpan {
   readonly until: number | null;
   /** `loss 30%`, `partition`. */
   readonly kind: string;
-  /** `host2`, `host1 | host2, host3`. */
+  /** `host2`, `host1 | host2, host3`, `host1 (udp port 53)`. */
   readonly where: string;
   /** Hosts that it strikes; empty for all. */
   readonly hosts: readonly string[];
@@ -83,7 +82,7 @@ export class FaultSpans {
 const nameOf = (id: string): string => id.split('/')[0]!;
 
 function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where' | 'hosts' | 'container'> {
-  const [{ id, effect, chancePpm, to, inside }] = rules as [FaultRule];
+  const [{ id, effect, chancePpm, to, inside, traffic }] = rules as [FaultRule];
   const sides = [...new Set(rules.map((rule) => rule.from.join(', ')))];
   const isPartition = rules.length > 1 && effect.kind === 'loss' && sides.length > 1;
   const isRing = id.endsWith('/ring-1');
@@ -91,6 +90,8 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
   const isRoundTrip = rules.some((rule) => rule.effect.kind === 'replay' && rule.effect.isReturn);
   const target = to.length === 0 || isPartition || isRoundTrip ? '' : ` to ${to.join(', ')}`;
   const container = ('container' in effect ? effect.container : inside?.container) || undefined;
+  const place = container ?? inside?.network ?? `${sides.join(isRing ? ', ' : ' | ')}${target}`.trim();
+  const which = trafficText(traffic);
   return {
     kind: isRing
       ? 'ring'
@@ -98,7 +99,7 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
         ? 'partition'
         : `${isIsolation(rules[0]!) ? 'isolate' : effectName(effect)}${share}`,
     container,
-    where: container ?? inside?.network ?? `${sides.join(isRing ? ', ' : ' | ')}${target}`.trim(),
+    where: which === '' ? place : `${place} (${which})`.trim(),
     hosts: [...new Set(rules.flatMap(({ from }) => from))],
   };
 }
