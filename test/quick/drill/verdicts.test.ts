@@ -1,10 +1,18 @@
 // Verdicts on saved facts. test/full/project/verdicts.test.ts has the projects, and keeps the facts true.
 
-import { headlineOf } from '@netreel/drill';
+import { headlineOf, propertyRows } from '@netreel/drill';
 import { SECOND } from '@netreel/sim';
 import { judgeSaved, openFailuresOf } from '../../support/drill/saved-drills.js';
 
 const judge = (name: string) => judgeSaved(`verdicts/${name}`);
+
+it("a reason names its variant, unless that is the cell's own", () => {
+  const [cell] = judgeSaved('harm/checked workload').cells;
+  const others = cell!.variants!.map(({ action }) => action).filter((action) => action !== cell!.action);
+  const named = propertyRows(cell!).flatMap(([, , reason]) => / \(when (.*)\)$/.exec(reason)?.[1] ?? []);
+  expect(named).not.toEqual([]);
+  expect(others).toEqual(expect.arrayContaining(named));
+});
 
 it.each([
   ['lost-write store', 'no-restart-policy worker'],

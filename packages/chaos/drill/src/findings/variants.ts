@@ -120,7 +120,7 @@ export function cellsOf(judged: readonly (readonly JudgedVariant[])[], rows: rea
   };
   return worst.map(({ cell }, index) => ({
     ...cell,
-    verdicts: verdictsOf(judged[index]!),
+    verdicts: verdictsOf(judged[index]!, cell),
     ...impactOf(judged[index]!),
     ...(isUnnoticed(cell) && {
       state: 'unnoticed',
@@ -140,10 +140,12 @@ export function impactOf(variants: readonly JudgedVariant[]): Pick<Cell, 'impact
 }
 
 /** Each property has its own worst variant, so that an outage in one hides no loss in another. */
-function verdictsOf(variants: readonly JudgedVariant[]): Verdicts {
+function verdictsOf(variants: readonly JudgedVariant[], shown: Cell): Verdicts {
   const open = variants.flatMap(({ causes }) => causes).filter(isOpenFailure);
   return byProperty((property) => {
-    const verdict = worstVerdict(variants.map(({ cell }) => cell.verdicts[property]))!;
+    const worst = worstVerdict(variants.map(({ cell }) => cell.verdicts[property]))!;
+    const { action } = variants.find(({ cell }) => cell.verdicts[property] === worst)!.cell;
+    const verdict = worst.reason === shown.verdicts[property].reason ? worst : { ...worst, action };
     const services = open.filter(({ properties }) => properties.includes(property)).map(({ service }) => service);
     return verdict.state === 'failed' ? { ...verdict, services: [...new Set(services)] } : verdict;
   });

@@ -11,6 +11,8 @@ export interface PropertyVerdict {
   readonly isBlocked?: true;
   /** In a table, if it failed: the services of the findings that are not accepted. */
   readonly services?: readonly string[];
+  /** In a table: that of the variant which gave the reason, if the cell's own has another one. */
+  readonly action?: string;
 }
 
 export type Verdicts = Readonly<Record<Property, PropertyVerdict>>;

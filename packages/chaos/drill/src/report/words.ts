@@ -187,7 +187,10 @@ export function storyOf(cell: Cell): string[] {
 export const propertyRows = ({ state, verdicts }: Cell): [property: string, state: string, reason: string][] =>
   state === 'skipped' || state === 'unfinished'
     ? []
-    : DRILL_PROPERTIES.map((name) => [name, verdicts[name].state, verdicts[name].reason]);
+    : DRILL_PROPERTIES.map((name) => {
+        const { state: own, reason, action } = verdicts[name];
+        return [name, own, action === undefined ? reason : `${reason} (when ${action})`];
+      });
 
 /** Why the cells of a service that no caller missed are no plain pass. */
 export const unnoticedWords = ({ service, fault }: Cell): string =>

@@ -197,7 +197,7 @@ function tile(report: DrillReport, cell: Cell): string {
 }
 
 function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: readonly string[]): string {
-  const { action, logs, losses, faultAt, run, doubts, notes } = cell;
+  const { action, logs, losses, faultAt, run, doubts, notes, variants } = cell;
   const since = (at: number): string => `+${((at - faultAt) / SECOND).toFixed(2)}s`;
   const times = (count: number): string => (count > 1 ? ` <span class="times">×${count}</span>` : '');
   const change = changeOf(report, cell);
@@ -214,6 +214,7 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
       : `<a class="open" href="#${idOf(report, cell)}" data-run="${text(run)}" data-at="${faultAt}">Show the run</a>`;
   return `<article id="${idOf(report, cell)}" class="cell${isFirst ? ' first' : ''}">
 <h2>${badge(toneOf(cell), colourOf(cell))} ${text(`${cell.service}, ${cell.fault}`)} <small>${text(action)}</small></h2>
+${variants === undefined ? '' : `<p class="method">${text(ofWorstVariant(variants.length, action))}</p>`}
 <ul class="story">${lines.map((line) => `<li>${prose(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
@@ -240,6 +241,9 @@ ${evidence(
 )}
 </article>`;
 }
+
+const ofWorstVariant = (count: number, action: string): string =>
+  `Of ${count} variants, this is the worst: ${action}. A figure from another one names it.`;
 
 /** Groups the lines that one container printed at once, such as a stack trace. */
 function burstsOf(logs: Cell['logs']): Cell['logs'][] {
