@@ -24,6 +24,7 @@ async function start(host: HTMLElement): Promise<void> {
     <>
       <style>{style}</style>
       {data.searches.length > 0 && <Findings />}
+      <slot />
       {first !== undefined && (
         <div id="page" tabIndex={-1} onKeyDown={pressed}>
           <Frame panels={{ events: Events }} />

@@ -27,7 +27,7 @@ export function caveatSection(caveats: readonly CaveatGroup[] = [], notes: reado
   const details = all.every((line) => summary.includes(line))
     ? ''
     : `<details><summary>All caveats</summary>${list(all)}</details>`;
-  return `<section><h2>What the result does not cover</h2>${list(summary)}${details}</section>`;
+  return `<section id="caveats"><h2>What the result does not cover</h2>${list(summary)}${details}</section>`;
 }
 
 const list = (lines: readonly string[]): string =>

@@ -2,7 +2,7 @@
 // the console.
 
 import { type TrafficWatch, embeddedConsole } from '@netreel/console';
-import { type HistorySummary, type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
+import { type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { counted } from '@netreel/text';
@@ -10,12 +10,12 @@ import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, nam
   stateOf } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
-import { type PlottedResult, type ReplayedRun, outputOf } from '@netreel/requests';
+import { type PlottedResult, type SearchResult, outputOf } from '@netreel/requests';
 import { callSection } from './call-section.js';
 import { caveatSection } from './caveats.js';
 import { causeList } from './causes.js';
 import { faultHitSection } from './fault-hits.js';
-import { historyLines, playedRemark } from './history-lines.js';
+import { playedRemark } from './history-lines.js';
 import { escaped, withCode } from './markup.js';
 import { maskedConsole } from './masked-console.js';
 import { undecidedRemark } from './outcome.js';
@@ -57,13 +57,16 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
   const faults = shownFaults(results, embedded.faults, checks);
   const calls = embedded.calls.get(outcome.run);
   const timelines = outcome.timelines ?? namedTimelines(calls?.timelines ?? [], results.map(({ step }) => step));
-  const listed = (heading: string, some: readonly CheckOutcome[]): string => checkSection(heading, some, faults);
+  const listed = (heading: string, some: readonly CheckOutcome[]): string =>
+    checkSection(heading, some, faults, results);
+  const caveats = caveatSection(outcome.caveats);
+  const warnings = caveats + evidenceSection(outcome) + faultHitSection(outcome.faults);
   return reportPage({ kind: 'run', name, verdict: verdicts[state], state: STATE_CLASSES[state],
+    hasCaveats: caveats !== '',
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${listed('What failed', failed)}${whySection(outcome)}${listed('What is undecided', undecided)}
-${evidenceSection(outcome)}${faultHitSection(outcome.faults)}${caveatSection(outcome.caveats)}
-${await plotSections({ ...report, faults })}
+${await plotSections({ ...report, faults }, warnings)}
 ${callSection(calls?.rows)}${waterfallSection('What requests waited for', outcome.run, timelines)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs, faults, judge)}</div>
@@ -78,8 +81,10 @@ ${KEY}
 <p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);
 }
 
-function checkSection(heading: string, checks: readonly CheckOutcome[], faults: readonly ShownFault[] = []): string {
-  const articles = checks.map((check) => failure(check, faults)).join('');
+function checkSection(heading: string, checks: readonly CheckOutcome[], faults: readonly ShownFault[] = [],
+  results: readonly StepResult[] = []): string {
+  const articles = checks.map((check) =>
+    failure(check, faults, results.find(({ index }) => index + 1 === check.step))).join('');
   return articles && `<section><h2>${heading}</h2>${articles}</section>`;
 }
 
@@ -92,8 +97,9 @@ function evidenceSection({ checks }: Outcome): string {
   return items && `<section><h2>What the result rests on</h2><ul class="checks">${items}</ul></section>`;
 }
 
-export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction,
-  replayedRuns: readonly ReplayedRun[]): Promise<string> {
+/** `triedLines` are the terminal's, and masked already. */
+export async function searchReport(paths: Paths, search: SearchRecord,
+  { redaction, replayedRuns, isRefused, isInterrupted }: SearchResult, triedLines: readonly string[]): Promise<string> {
   const { name, findings, runs, runsPerSecond, seed, id, caveats, undecided, properties, tried } =
     redaction.mask(search);
   const plots = await Promise.all(replayedRuns.slice(0, RUNS_MAX).map(({ check, ...run }) =>
@@ -112,20 +118,23 @@ export async function searchReport(paths: Paths, search: SearchRecord, redaction
     const wrong = embedded.calls.get(recordedRun)?.timelines.filter(({ reason }) => reason !== 'slow') ?? [];
     return waterfallSection(`What went wrong for ${check}`, recordedRun, namedTimelines(wrong.slice(0, 1), []));
   });
-  return reportPage({ kind: 'search', name,
-    state: findings.length > 0 || undecided ? 'failed' : 'held',
-    verdict: findings.length > 0 ? counted(findings.length, 'finding')
-      : undecided ? '? No finding, but undecided runs' : `No run failed${playedRemark(tried?.history)}`,
+  const verdict = findings.length > 0 ? counted(findings.length, 'finding')
+    : undecided ? '? No finding, but undecided runs' : `No run failed${playedRemark(tried?.history)}`;
+  const warnings = caveatSection(caveats);
+  // The console shows the children of its element between the findings and the runs.
+  return reportPage({ kind: 'search', name, hasCaveats: warnings !== '',
+    state: findings.length > 0 || isRefused ? 'failed' : undecided ? 'undecided' : 'held',
+    verdict: `${isInterrupted ? 'Interrupted: ' : ''}${verdict}${isRefused ? '; --strict fails on the warnings' : ''}`,
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
-  `${historySection(tried?.history)}${plots.join('')}${caveatSection(caveats)}${propertySection(properties)}
-<div id="console"></div>${waterfalls.join('')}<noscript><h2>Findings</h2>${
-    plain.join('')}${checkSection('What is undecided', doubts)}</noscript>`,
+  `<noscript><h2>Findings</h2>${plain.join('')}${checkSection('What is undecided', doubts)}</noscript>
+<div id="console"><div>${plots.join('')}${triedSection(triedLines)}${warnings}${propertySection(properties)}</div></div>
+${waterfalls.join('')}`,
   embedded.scripts);
 }
 
-function historySection(history: HistorySummary | undefined): string {
-  const lines = history && historyLines(history).map((line) => `<p>${escaped(line.trim())}</p>`);
-  return lines === undefined ? '' : `<section><h2>What was played</h2>${lines.join('')}</section>`;
+function triedSection(lines: readonly string[]): string {
+  const shown = lines.map((line) => `<p${line.startsWith('!') ? ' class="undecided"' : ''}>${escaped(line)}</p>`);
+  return lines.length === 0 ? '' : `<section class="tried"><h2>What was tried</h2>${shown.join('')}</section>`;
 }
 
 /** To the millisecond: the history has the rest. */
@@ -146,7 +155,17 @@ function faultLines({ at, anomaly, cause }: CheckOutcome, faults: readonly Shown
 
 const linkTo = (at: SimTime): string => `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
 
-function failure(check: CheckOutcome, faults: readonly ShownFault[] = []): string {
+/** A detail is one line, so it quotes a step's output with escapes. A page has room for the output's own lines. */
+function detailOf(detail: string, result: StepResult | undefined): string {
+  const quoted = (result?.mismatches ?? []).flatMap(({ of, quotation }, place) => {
+    const complaint = result!.complaints[place]!;
+    return of !== 'exit' && quotation && detail.includes(complaint) ? { complaint, ...quotation } : [];
+  });
+  const rest = quoted.reduce((text, { complaint, without }) => text.replace(complaint, () => without), detail);
+  return `<p>${escaped(rest)}</p>${quoted.map(({ text }) => `<pre>${escaped(text)}</pre>`).join('')}`;
+}
+
+function failure(check: CheckOutcome, faults: readonly ShownFault[] = [], result?: StepResult): string {
   const { name, detail, at, because = [], anomaly } = check;
   const state = stateOf(check);
   const when = at === undefined ? '' : linkTo(at);
@@ -155,7 +174,7 @@ function failure(check: CheckOutcome, faults: readonly ShownFault[] = []): strin
   // The report's script draws the anomaly in place of its lines.
   const operations = anomaly === undefined ? ''
     : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
-  const paragraphs = [`<p>${escaped(detail)}</p>`, ...doubtLines(check).map((line) => `<p>${withCode(line)}</p>`),
+  const paragraphs = [detailOf(detail, result), ...doubtLines(check).map((line) => `<p>${withCode(line)}</p>`),
     ...faultLines(check, faults).map((line) => `<p class="under">${escaped(line)}</p>`)].join('');
   const [classes, mark] = state === 'failed' ? ['', ''] : [` ${STATE_CLASSES[state]}`, `${CHECK_MARKS[state]} `];
   return `<article class="failure${classes}"><h3>${mark}${escaped(name)}${

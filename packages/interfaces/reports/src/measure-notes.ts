@@ -4,8 +4,10 @@ import { type Interval, type Measurement, scaleFor, writeNumber, writeQuantity }
 
 export const labelOfMeasure = ({ name, label }: Pick<Measurement, 'name' | 'label'>): string => label ?? name;
 
+export const AT_LEAST = 'at least';
+
 export const figureText = (value: number, unit: string, isLowerBound: true | undefined): string =>
-  `${isLowerBound ? 'at least ' : ''}${writeQuantity(value, unit)}`;
+  `${isLowerBound ? `${AT_LEAST} ` : ''}${writeQuantity(value, unit)}`;
 
 export const LOWER_BOUND_REASON = 'it was still open when the clients stopped';
 
@@ -16,6 +18,11 @@ export function intervalText(interval: Interval | undefined, value: number, unit
   const [low, high] = interval.map((end) => (end === null ? '?' : writeNumber(end / factor)));
   return low === high ? undefined : `${low!} to ${high!}`;
 }
+
+/** Explains the `?` of `intervalText`, if one of the intervals has it. */
+export const openEndKey = (figures: readonly Pick<Measurement, 'interval'>[]): string | false =>
+  figures.some(({ interval }) => interval && (interval[0] === null) !== (interval[1] === null))
+  && 'A ? is an open end: the samples give the interval no bound on that side.';
 
 type Failures = Pick<Measurement, 'leftOut' | 'outOf' | 'samples'>;
 

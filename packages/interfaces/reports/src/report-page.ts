@@ -16,19 +16,21 @@ interface Heading {
   readonly name: string;
   readonly state: Outcome['verdict'] | 'undecided' | 'unknown';
   readonly verdict: string;
+  /** They follow the first plot, so the verdict links to them. */
+  readonly hasCaveats?: boolean;
   readonly table: Readonly<Record<string, string | number>>;
 }
 
 /** `scripts` are those of an embedded console, which chooses the theme itself. */
 export function reportPage(heading: Heading, main: string, scripts = THEME_SCRIPT): string {
-  const { kind, name, state, verdict, table } = heading;
+  const { kind, name, state, verdict, hasCaveats, table } = heading;
   return htmlPage(
     `${name}: ${verdict}`,
     THEME + STYLE + FIGURE_STYLE,
     `<header>
 <p class="eyebrow">Netreel ${kind}</p>
 <h1>${escaped(name)}</h1>
-<p class="verdict ${state}">${verdict}</p>
+<p class="verdict ${state}">${verdict}${hasCaveats ? ' <a href="#caveats">with warnings</a>' : ''}</p>
 <dl>${facts(table)}</dl>
 </header>
 <main>${main}</main>

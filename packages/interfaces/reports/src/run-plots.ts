@@ -6,7 +6,7 @@ import { type Sample, type WorkloadSeries, writeQuantity } from '@netreel/views'
 import { type ReplayedRun, type SweepRow, rowOfOutcome } from '@netreel/requests';
 import { cell, htmlTable, measurementCell } from './html-table.js';
 import { escaped } from './markup.js';
-import { figureText, labelOfMeasure } from './measure-notes.js';
+import { figureText, labelOfMeasure, openEndKey } from './measure-notes.js';
 import { figures } from './plot/figures.js';
 import {
   type Band,
@@ -81,7 +81,8 @@ export async function replaySection(heading: string, run: PlottedRun, stack = re
   return stack.length === 0 ? '' : `<section><h2>${escaped(heading)}</h2>${await figures(stack)}</section>`;
 }
 
-export async function plotSections(run: PlottedRun): Promise<string> {
+/** `warnings` follow the first section that has a plot. */
+export async function plotSections(run: PlottedRun, warnings: string): Promise<string> {
   const { results, outcome } = run;
   const stack = replayStack(run);
   const row = rowOfOutcome(outcome);
@@ -95,22 +96,25 @@ export async function plotSections(run: PlottedRun): Promise<string> {
     return `<section><h2>Workload ${escaped(series.figures.name)}</h2>${workloadTable(series)}${plots}</section>`;
   });
   const ways = waySection([], outcome.ways?.map((way) => [[], way]) ?? []);
-  return [
+  const measured = shadedMeasurePlots(row, faults);
+  const all = [
     await replaySection('Replayed history', run, stack),
-    await measureSection(row, faults),
-    ways,
+    await measureSection(row, measured),
     ...(await Promise.all(sections)),
-  ].join('\n');
+    ways,
+  ];
+  const first = stack.length > 0 ? 0 : measured.length > 0 || sections.length === 0 ? 1 : 2;
+  return all.toSpliced(first + 1, 0, warnings).join('\n');
 }
 
-async function measureSection(row: SweepRow, faults: readonly Band[]): Promise<string> {
-  const { measures } = row;
+async function measureSection({ measures }: SweepRow, plots: readonly Plot[]): Promise<string> {
   if (measures.length === 0) return '';
   const table = htmlTable(
     ['measure', 'value'],
     measures.map((each) => [cell(labelOfMeasure(each)), measurementCell(each)]),
   );
-  return `<section><h2>Measures</h2>${table}${await figures(shadedMeasurePlots(row, faults))}</section>`;
+  const key = openEndKey(measures);
+  return `<section><h2>Measures</h2>${table}${key ? `<p class="key">${key}</p>` : ''}${await figures(plots)}</section>`;
 }
 
 const shadedMeasurePlots = (row: SweepRow, faults: readonly Band[]): Plot[] =>
@@ -146,7 +150,6 @@ function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly B
       ...(unit === 's' && { leftOut: failures, outOf: sent }),
     })),
   });
-  const beside = (row: SweepRow) => ({ notes: footnotes([[row]], row.measures[0]!.name).notes, csv: seriesCsv([row]) });
   const counts: Plot[] = [
     {
       title: `${name}: rate`,
@@ -198,6 +201,12 @@ function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly B
     ...counts,
   ];
 }
+
+/** What stands beside the plot of a row's series. */
+const beside = (row: SweepRow) => ({
+  notes: footnotes([{ variables: {}, rows: [row] }], row.measures[0]!.name).notes,
+  csv: seriesCsv([row]),
+});
 
 /** The axis spans the lines, in whole seconds. */
 function overTime(lines: readonly Line[], faults: readonly Band[]): Pick<Plot, 'x' | 'lines' | 'faults'> {

@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path';
 import { mustBeWritable } from '@netreel/errors';
-import { type SearchState, describeSignature, jsonOfFailure, readSearch } from '@netreel/explore';
+import { describeSignature, jsonOfFailure, readSearch } from '@netreel/explore';
 import { writtenStep } from '@netreel/schedules';
 import { counted } from '@netreel/text';
 import type { Reports, RequestContext, SearchResult } from '@netreel/requests';
@@ -16,7 +16,7 @@ import { writeMasked } from './report-files.js';
 
 /** What follows the findings and the undecided runs. A line that begins with `!` limits what the result shows. */
 export function searchConclusion(result: SearchResult): string[] {
-  const { search, redaction, functions } = result;
+  const { search, redaction } = result;
   const { findings, undecided } = search;
   const verdict =
     findings.length > 0
@@ -25,24 +25,28 @@ export function searchConclusion(result: SearchResult): string[] {
         ? '✗ undecided runs fail the search'
         : `✓ no run failed${playedRemark(search.tried.history)}`;
   const lines = [
-    ...(functions ? functionLines(functions) : []),
-    ...evidenceLines(search),
+    ...evidenceLines(result),
+    ...caveatLines(search.caveats),
     `${verdict}: ${search.runs} runs, ${result.runsPerSecond.toFixed(1)} a second`
       + `${result.isInterrupted ? ', interrupted' : ''}${undecidedRemark(undecided.summary?.runs ?? 0)}`,
   ];
   return [
-    ...result.idleStrategies.map(
-      (name) => `! --strategy ${name}: it made no run, since it got no turn or found nothing to work on`,
-    ),
+    ...idleLines(result),
     ...propertyLines(redaction.mask(search.properties)),
     ...lines.map((line) => redaction.mask(line)),
     ...(result.isRefused ? ['✗ --strict: the runs have caveats'] : []),
   ];
 }
 
-function evidenceLines(search: SearchState): string[] {
+const idleLines = ({ idleStrategies }: SearchResult): string[] =>
+  idleStrategies.map(
+    (name) => `! --strategy ${name}: it made no run, since it got no turn or found nothing to work on`,
+  );
+
+function evidenceLines({ search, functions }: SearchResult): string[] {
   const known = search.findings.flatMap(({ causes }) => causes.slice(0, 1));
   return [
+    ...(functions ? functionLines(functions) : []),
     ...coverageLines(search.coverage, search.properties),
     ...triedLines(search.tried),
     ...(search.tried.history ? historyLines(search.tried.history) : []),
@@ -54,7 +58,6 @@ function evidenceLines(search: SearchState): string[] {
       ([signature, runs]) => `  ${counted(runs, 'run')} failed like this: ${describeSignature(signature)}`,
     ),
     ...(known.length > 0 ? [`Known bugs, each fixed for the runs after it was found: ${known.join(', ')}`] : []),
-    ...caveatLines(search.caveats),
   ];
 }
 
@@ -94,10 +97,11 @@ export function searchReports({ paths }: RequestContext, html: string | undefine
     prepare() {
       if (html !== undefined) mustBeWritable(html);
     },
-    async write({ id, redaction, replayedRuns }) {
+    async write(result) {
       if (html === undefined) return;
       const { searchReport } = await import('./html.js');
-      writeMasked(html, await searchReport(paths, readSearch(paths.home, id!)!, redaction, replayedRuns));
+      const lines = [...evidenceLines(result), ...idleLines(result)].map((line) => result.redaction.mask(line));
+      writeMasked(html, await searchReport(paths, readSearch(paths.home, result.id!)!, result, lines));
     },
   };
 }

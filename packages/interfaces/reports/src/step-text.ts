@@ -11,9 +11,9 @@ export function complaintsBeside(output: string, { complaints, mismatches }: Ste
   return complaints.map((complaint, place) => {
     const { of, quotation } = mismatches?.[place] ?? {};
     if (quotation === undefined) return complaint;
-    // The beginning of a long error is enough.
-    const text = of === 'exit' ? quotation.text.replace(/…$/, '').trim() : quotation.text;
-    return output.includes(text) ? quotation.without : complaint;
+    // The beginning of a long text is enough.
+    const text = quotation.text.replace(/…$/, '');
+    return output.includes(of === 'exit' ? text.trim() : text) ? quotation.without : complaint;
   });
 }
 

@@ -3,6 +3,7 @@
 export const STYLE = `
 body { background: var(--ground); color: var(--text); font: 15px/1.5 system-ui, sans-serif; }
 #console { margin: 24px 0; }
+#console > div { margin-bottom: 24px; font: 15px/1.5 system-ui, sans-serif; }
 header, main { max-width: 1400px; margin: 0 auto; padding: 0 20px; }
 header { padding-top: 36px; }
 .eyebrow { margin: 0; color: var(--muted); font-size: 13px; letter-spacing: .04em; }
@@ -10,12 +11,14 @@ h1 { margin: 0 0 4px; font-size: 30px; line-height: 1.2; font-weight: 650; }
 h2 { margin: 36px 0 12px; font-size: 18px; font-weight: 600; }
 .verdict { margin: 0 0 18px; font-size: 18px; font-weight: 600; }
 .verdict.held { color: var(--good); } .verdict.failed { color: var(--bad); }
+.verdict a { margin-left: 10px; font-size: 14px; font-weight: 400; white-space: nowrap; }
+.verdict a, .tried .undecided { color: var(--warn); }
 .verdict.undecided, .table .undecided { color: var(--undecided); }
 dl { display: flex; flex-wrap: wrap; gap: 8px 32px; margin: 0; }
 dt { color: var(--muted); font-size: 13px; } dd { margin: 0; font-variant-numeric: tabular-nums; }
 .timeline { background: var(--panel); border: 1px solid var(--line); border-radius: 8px; padding: 10px;
   overflow-x: auto; }
-.timeline svg { display: block; min-width: 760px; width: 100%; font: 12px system-ui, sans-serif; }
+.timeline svg { display: block; min-width: 1000px; width: 100%; font: 12px system-ui, sans-serif; }
 :where(.timeline) text { fill: var(--text); }
 svg .tick, svg .quiet { fill: var(--muted); } svg .tick { text-anchor: middle; }
 svg .grid { stroke: var(--line); } svg .rail { stroke: var(--line); stroke-width: 2; }
@@ -46,11 +49,13 @@ ${['call', 'service', 'timer', 'wire', 'queue', 'pool', 'handshake', 'retransmis
 .key .fault { background: var(--warn); }
 .failure { background: var(--panel); border: 1px solid var(--bad); border-radius: 8px; padding: 14px 18px;
   margin-bottom: 12px; overflow-wrap: anywhere; }
+p.failure { margin: 24px 0 0; } .failure pre { margin-left: 0; }
 .failure.undecided { border-color: var(--undecided); }
 .failure h3 { margin: 0 0 4px; font-size: 16px; } .failure p { margin: 0; } .failure .under { color: var(--warn); }
 .caveats { background: var(--panel); border: 1px solid var(--warn); border-radius: 8px; margin: 0;
   padding: 14px 18px 14px 36px; overflow-wrap: anywhere; }
 .caveats + details > summary { margin: 8px 0; }
+.tried p { margin: 2px 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 .because { margin: 10px 0 0; padding-left: 22px; color: var(--muted); font-size: 13.5px; }
 .when { color: var(--muted); font-size: 13px; font-weight: 400; font-variant-numeric: tabular-nums; margin-left: 12px; }
 .steps { list-style: none; margin: 0; padding: 0; }
@@ -77,7 +82,7 @@ pre { background: var(--here); border-radius: 6px; padding: 10px 14px; margin: 8
 .table small { display: block; min-width: 16ch; max-width: 70ch; color: var(--muted); white-space: normal;
   overflow-wrap: anywhere; }
 .table .held { color: var(--good); } .table .failed { color: var(--bad); font-weight: 600; }
-.story > .caveats:first-child { margin-top: 18px; }
+.story > .caveats { margin-top: 18px; }
 .story .warning { border-color: var(--warn); } .story :target { background: var(--here); }
 .story time { margin-right: 8px; color: var(--muted); } .story .failure p { margin-top: 6px; }
 .story .failure :is(small, details) { display: block; margin-left: 16px; color: var(--muted); font-size: 13.5px; }

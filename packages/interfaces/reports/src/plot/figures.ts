@@ -8,15 +8,25 @@ const DARK_RULES = Object.entries(DARK_COLOURS).flatMap(([light, dark]) =>
   ['fill', 'stroke'].map((paint) => `[data-theme=dark] .plots [${paint}="${light}"] { ${paint}: ${dark}; }`),
 );
 
+/** Text shrinks with its SVG. So a figure holds a second, narrow drawing, and shows it below this width. */
+const WIDE_WIDTH_MIN = 580;
+const NARROW_WIDTH = 356;
+
 export const FIGURE_STYLE = `
-.plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 480px), 1fr)); gap: 16px;
-  margin: 16px 0; }
+.plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, ${WIDE_WIDTH_MIN + 2}px), 1fr));
+  gap: 16px; margin: 16px 0; }
 .plots.stacked { grid-template-columns: minmax(0, 760px); gap: 4px; }
 .plots.stacked figure { position: relative; }
 .plots.stacked .save { position: absolute; top: 10px; right: 0; }
 .plots figure { display: grid; align-content: space-between; margin: 0; background: var(--panel);
-  border: 1px solid var(--line); border-radius: 8px; overflow: hidden; break-inside: avoid; }
+  border: 1px solid var(--line); border-radius: 8px; overflow: hidden; break-inside: avoid;
+  container-type: inline-size; }
 .plots svg { display: block; width: 100%; height: auto; }
+.plots svg + svg { display: none; max-width: ${1.25 * NARROW_WIDTH}px; margin: 0 auto; }
+@container (width < ${WIDE_WIDTH_MIN}px) {
+  .plots svg:first-child { display: none; } .plots svg + svg { display: block; }
+  .plots.stacked .save { position: static; }
+}
 .plots .save { display: flex; justify-content: end; gap: 6px; padding: 0 10px 10px; }
 .plots button { padding: 3px 9px; font: 12px system-ui, sans-serif;
   color: var(--muted); background: var(--panel); border: 1px solid var(--line); border-radius: 6px; cursor: pointer; }
@@ -58,7 +68,7 @@ export async function figures(plots: readonly Plot[]): Promise<string> {
   const drawn = plots.map((plot, place) => {
     const file = stems[place]!;
     const csv = plot.csv && `<button value="${file}.csv" data-csv="${escaped(plot.csv)}">Save CSV</button>`;
-    return `<figure aria-label="${escaped(plot.title)}">${plotSvg(plot)}
+    return `<figure aria-label="${escaped(plot.title)}">${plotSvg(plot)}${plotSvg(plot, NARROW_WIDTH)}
 <div class="save">${csv ?? ''}<button value="${file}.svg">Save SVG</button></div></figure>`;
   });
   return `<div class="plots${plots[0]!.isStacked ? ' stacked' : ''}">${drawn.join('\n')}</div>`;

@@ -76,6 +76,9 @@ export interface Band {
   readonly label: string;
 }
 
+/** In pixels. */
+export const PLOT_WIDTH = 660;
+
 export const TIME_AXIS: Axis = { label: 'virtual time', unit: 's' };
 
 const LOGARITHMIC_RATIO_MIN = 100;

@@ -5,12 +5,10 @@ import { scaleFor } from '@netreel/views';
 import { arrowLevels, dodged } from './bars.js';
 import { FAILURE, FAULT, GRID, LINE_COLOURS, MUTED, PAPER, TEXT } from './colours.js';
 import { BAND_OPACITY, type LineStyle, lineSeries, lineStyle } from './line-series.js';
-import type { Axis, Band, Plot } from './plot.js';
+import { type Axis, type Band, PLOT_WIDTH, type Plot } from './plot.js';
 import { FONT, plain, shortened, textWidth, wrapped } from './text.js';
 
-const WIDTH = 660;
 const MARGIN = 16;
-const INNER_WIDTH = WIDTH - 2 * MARGIN;
 /** From the bottom of the grid to the legend. */
 const AXIS_HEIGHT = 56;
 const GRID_HEIGHT = 214;
@@ -21,15 +19,16 @@ const TEXT_ROW = 15;
 const FAULT_LABEL_ROWS = 8;
 const NOTE_ROWS_MAX = 5;
 
-export function plotSvg(plot: Plot): string {
+export function plotSvg(plot: Plot, width = PLOT_WIDTH): string {
   const { y, faults = [], outages = [] } = plot;
+  const innerWidth = width - 2 * MARGIN;
   const gridHeight = plot.isStacked ? STACKED_GRID_HEIGHT : GRID_HEIGHT;
   const { lines, axis: x } = dodged(plot.lines, plot.x);
   const arrows = arrowLevels(lines, y);
-  const head = textRows(headOf(plot), 14);
+  const head = textRows(headOf(plot, innerWidth), 14);
   const top = head.bottom + 22;
-  const legend = legendOf(plot, top + gridHeight + AXIS_HEIGHT);
-  const foot = textRows(footOf(plot), legend.bottom);
+  const legend = legendOf(plot, top + gridHeight + AXIS_HEIGHT, innerWidth);
+  const foot = textRows(footOf(plot, innerWidth), legend.bottom);
   const height = foot.bottom + 8;
   const xs = plot.lines.flatMap(({ points }) => points.map(([value]) => value));
   const ys = lines.flatMap(({ points }) => points.map(([, value]) => value ?? 0));
@@ -39,7 +38,7 @@ export function plotSvg(plot: Plot): string {
     shareOf,
     color: isFailure ? FAILURE : LINE_COLOURS[place % LINE_COLOURS.length]!,
   }));
-  const chart = init(null, null, { renderer: 'svg', ssr: true, width: WIDTH, height });
+  const chart = init(null, null, { renderer: 'svg', ssr: true, width, height });
   try {
     chart.setOption({
       animation: false,
@@ -48,7 +47,7 @@ export function plotSvg(plot: Plot): string {
       title: [...head.titles, ...foot.titles],
       legend: legend.entries,
       grid: { left: 76, right: 36, top, height: gridHeight },
-      xAxis: { ...axisOption(x, xs, INNER_WIDTH - 100), scale: true, nameGap: 30 },
+      xAxis: { ...axisOption(x, xs, innerWidth - 100), scale: true, nameGap: 30 },
       // The hidden second axis places the crosses of missing values.
       yAxis: [
         { ...axisOption(y, ys, gridHeight + 36), nameGap: 42, ...(plot.isStacked && { splitNumber: 2 }) },
@@ -81,21 +80,22 @@ interface TextRow {
   readonly isBold?: boolean;
 }
 
-const headOf = ({ title, subtitle = '' }: Plot): TextRow[] => [
-  ...wrapped(title, INNER_WIDTH, 16, 3).map((text) => ({ text, color: TEXT, fontSize: 15, isBold: true })),
-  ...wrapped(subtitle, INNER_WIDTH, 12, 3).map((text) => ({ text, color: MUTED, fontSize: 12 })),
+/** A narrow plot has more rows, so that it cuts no more of a text than a wide one. */
+const rowsOf = (text: string, width: number, fontSize: number, wideRowsMax: number): string[] =>
+  wrapped(text, width, fontSize, wideRowsMax * Math.round(PLOT_WIDTH / width));
+
+const headOf = ({ title, subtitle = '' }: Plot, width: number): TextRow[] => [
+  ...rowsOf(title, width, 16, 3).map((text) => ({ text, color: TEXT, fontSize: 15, isBold: true })),
+  ...rowsOf(subtitle, width, 12, 3).map((text) => ({ text, color: MUTED, fontSize: 12 })),
 ];
 
-const footOf = ({ faults = [], notes = [] }: Plot): TextRow[] => [
+const footOf = ({ faults = [], notes = [] }: Plot, width: number): TextRow[] => [
   ...faults
     .slice(0, FAULT_LABEL_ROWS)
-    .map(({ label }, place) => ({
-      text: shortened(`${place + 1}: ${label}`, INNER_WIDTH, 12),
-      color: FAULT,
-      fontSize: 12,
-    })),
+    .flatMap(({ label }, place) => rowsOf(`${place + 1}: ${label}`, width, 12, 1))
+    .map((text) => ({ text, color: FAULT, fontSize: 12 })),
   ...notes.flatMap((note) =>
-    wrapped(note, INNER_WIDTH, 11, NOTE_ROWS_MAX).map((text) => ({ text, color: TEXT, fontSize: 11 })),
+    rowsOf(note, width, 11, NOTE_ROWS_MAX).map((text) => ({ text, color: TEXT, fontSize: 11 })),
   ),
 ];
 
@@ -110,7 +110,7 @@ function textRows(rows: readonly TextRow[], top: number): { titles: object[]; bo
   return { titles, bottom: Math.ceil(bottom) };
 }
 
-function legendOf({ lines, bandName }: Plot, top: number): { entries: object[]; bottom: number } {
+function legendOf({ lines, bandName }: Plot, top: number, width: number): { entries: object[]; bottom: number } {
   const band = { name: 'band', icon: 'rect', itemStyle: { opacity: 1.5 * BAND_OPACITY } };
   const items = [
     ...lines.map(({ name, shape }, place) => ({
@@ -120,11 +120,11 @@ function legendOf({ lines, bandName }: Plot, top: number): { entries: object[]; 
     { text: bandName ?? '', item: band },
   ].filter(({ text }) => text !== '');
   const widest = Math.max(0, ...items.map(({ text }) => textWidth(plain(text), 12)));
-  const columnWidth = Math.min(INNER_WIDTH, LEGEND_ICON + 16 + widest);
-  const columns = Math.floor(INNER_WIDTH / columnWidth);
+  const columnWidth = Math.min(width, LEGEND_ICON + 16 + widest);
+  const columns = Math.floor(width / columnWidth);
   let [rowTop, bottom] = [top, top];
   const entries = items.map(({ text, item }, place) => {
-    const rows = wrapped(text, INNER_WIDTH - LEGEND_ICON - 8, 12, 3);
+    const rows = rowsOf(text, width - LEGEND_ICON - 8, 12, 3);
     if (place % columns === 0) rowTop = bottom;
     bottom = rowTop + LEGEND_ROW + (rows.length - 1) * 12;
     return {
@@ -142,7 +142,7 @@ function legendOf({ lines, bandName }: Plot, top: number): { entries: object[]; 
   return { entries, bottom };
 }
 
-function axisOption(axis: Axis, values: readonly number[], nameWidth: number): object {
+function axisOption(axis: Axis, values: readonly number[], length: number): object {
   const { label, unit, isLogarithmic, categories, ticks, tickLabels, range } = axis;
   const [factor, multiple] = scaleFor(
     values.reduce((most, value) => Math.max(most, Math.abs(value)), 0),
@@ -151,14 +151,14 @@ function axisOption(axis: Axis, values: readonly number[], nameWidth: number): o
   const notes = [multiple.replace(/^\//, '1/'), isLogarithmic && !tickLabels && 'log scale'].filter(Boolean).join(', ');
   const axisLabel = { color: MUTED, hideOverlap: true };
   const common = {
-    name: axisName(label, notes, nameWidth),
+    name: axisName(label, notes, length),
     nameLocation: 'middle',
     nameTextStyle: { color: MUTED },
     axisLine: { onZero: false, lineStyle: { color: GRID } },
     splitLine: { show: tickLabels !== undefined || (!ticks && !categories), lineStyle: { color: GRID } },
   };
   if (categories) {
-    const width = Math.max(60, (INNER_WIDTH - 100) / categories.length);
+    const width = Math.max(60, length / categories.length);
     return {
       ...common,
       type: 'value',

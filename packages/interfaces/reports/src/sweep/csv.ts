@@ -2,6 +2,7 @@
 
 import { type Measurement, summariseCaveats } from '@netreel/views';
 import { type SweepRow, decidedReasonOf, measurementOf, pointsOf, sameInAllSeeds } from '@netreel/requests';
+import { AT_LEAST } from '../measure-notes.js';
 import { describeWay } from '../way-lines.js';
 import { noteTexts } from './notes.js';
 
@@ -36,6 +37,7 @@ export function runsCsv(rows: readonly CsvRow[]): string {
   const same = new Map(pointsOf(rows).flatMap((point) => point.rows.map((row) => [row, sameInAllSeeds(point)])));
   if ([...same.values()].some((names) => names.length > 0))
     columns.push(['same_in_all_seeds', (row) => same.get(row)!.join('; ')]);
+  columns.push(...boundColumns(rows));
   return csvText(
     columns.map(([name]) => name),
     rows.map((row) => columns.map(([, cellOf]) => cellOf(row))),
@@ -114,6 +116,15 @@ function certaintyColumns(all: readonly Measurement[]): Column[] {
     ]);
     return [[`samples_of_${name}`, (row) => of(row)?.samples], ...ends];
   });
+}
+
+/** The mark has a column of its own, so that the value's column stays numeric. */
+function boundColumns(rows: readonly CsvRow[]): Column[] {
+  const names = rows.flatMap(({ measures }) => measures.flatMap((each) => (each.isLowerBound ? each.name : [])));
+  return [...new Set(names)].map((name) => [
+    `bound_of_${name}`,
+    (row) => measurementOf(row, name)?.isLowerBound && AT_LEAST,
+  ]);
 }
 
 const reasonOf = (row: CsvRow): string =>

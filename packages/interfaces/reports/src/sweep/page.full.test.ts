@@ -102,6 +102,14 @@ it('marks the point that has a caveat, and counts the failed requests of all its
   expect(sweepLines(results).join('\n')).toMatch(/, 41 of 200 failed\).*! At cc=vegas, [^\n]*\n +CUBIC ran/s);
 });
 
+it('does not add up the failed requests of different points', () => {
+  const failing = (retries: string, leftOut: number): SweepPoint =>
+    withRows(point({ retries }, 1), () => ({ measures: [{ name: 'put', unit: 's', value: 1, leftOut, outOf: 300 }] }));
+  expect(sweepPlots(sweep([failing('0', 9), failing('3', 237)])).plots[0]!.notes).toContain(
+    'All points: without the requests that failed: 237 of 300 at retries = 3; 9 of 300 at retries = 0',
+  );
+});
+
 it('counts samples, draws an open end, and leaves out that another measure has too few samples', () => {
   const detail = 'a figure has too few independent samples for a confidence interval; measure for longer';
   const sampled = (rate: string, samples: number, subjects: string[]): SweepPoint => ({
@@ -114,6 +122,11 @@ it('counts samples, draws an open end, and leaves out that another measure has t
     notes: [`[a] ${detail} (measure put)`],
     csv: expect.stringMatching(/^rate,median_s,low_s,high_s,seeds,samples,notes\n1,2,1,,1,90,"a figure/),
   });
+});
+
+it('explains the open end of an interval', async () => {
+  const spreads: SweepPoint['spreads'] = new Map([['put', { ...spreadOf([2]), interval: [1, null] }]]);
+  expect(await sweepPage(sweep([{ ...point({ rate: '1' }, 2), spreads }]))).toMatch(/A \? is an open end.*CI 1 to \?/s);
 });
 
 it('says what a search has found, and that only runs above its limit failed', async () => {

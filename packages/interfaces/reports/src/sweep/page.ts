@@ -7,6 +7,7 @@ import {
   type SweepPoint,
   type SweepResults,
   type SweepRow,
+  assignments,
   decidedReasonOf,
   measurementOf,
   passedCountIn,
@@ -14,13 +15,21 @@ import {
 import { caveatSection } from '../caveats.js';
 import { cell, certaintyRemark, htmlTable, measurementCell } from '../html-table.js';
 import { escaped, withCode } from '../markup.js';
-import { LOWER_BOUND_REASON, figureText, intervalText, labelOfMeasure, leftOutRemark } from '../measure-notes.js';
+import {
+  LOWER_BOUND_REASON,
+  figureText,
+  intervalText,
+  labelOfMeasure,
+  leftOutRemark,
+  openEndKey,
+} from '../measure-notes.js';
 import { undecidedRemark } from '../outcome.js';
 import { figures } from '../plot/figures.js';
 import { reportPage } from '../report-page.js';
 import { waySection } from '../way-lines.js';
 import { caveatTexts } from './notes.js';
 import { sweepPlots } from './plots.js';
+import { type RunState, stateOfRun, stateOfRuns } from './states.js';
 
 const CAVEATS_MAX = 20;
 const WAYS_MAX = 2000;
@@ -35,43 +44,54 @@ export interface SearchSummary {
 export async function sweepPage(results: SweepResults, search?: SearchSummary, cause = ''): Promise<string> {
   const { name, points, unfinished } = results;
   const rows = points.flatMap((point) => point.rows);
-  const failed = rows.filter(({ verdict }) => verdict !== 'held');
+  const failed = rows.filter((row) => stateOfRun(row) === 'failed');
+  const undecided = rows.filter((row) => stateOfRun(row) === 'undecided');
   const { plots, notes } = sweepPlots(results);
   if (results.measures.length + plots.length === 0) notes.push('There is no measure to plot.');
   const runs = counted(rows.length, 'run');
-  const undecided = rows.filter((row) => row.undecided);
   const where = search?.hasPassed ? ' above the limit' : '';
-  const verdict =
-    failed.length > 0
-      ? `${failed.length} of ${runs} failed${where}${undecidedRemark(undecided.length)}`
-      : undecided.length > 0
-        ? `? ${undecided.length} of ${runs} undecided`
-        : `${runs} passed`;
+  const remark = undecidedRemark(rows.filter((row) => row.undecided).length);
+  const verdicts: Record<RunState, string> = {
+    held: `${runs} passed`,
+    failed: `${failed.length + undecided.length} of ${runs} failed${where}${remark}`,
+    undecided: `? ${undecided.length} of ${runs} undecided${where || ', so the sweep has failed'}`,
+  };
+  const state = stateOfRuns(rows);
+  const caveats = caveatSection([], caveatsOf(rows));
   const section = (title: string, listed: readonly SweepRow[]): string =>
     listed.length === 0 ? '' : `<section><h2>${title}</h2>${runTable({ ...results, measures: [] }, listed)}</section>`;
   return reportPage(
     {
       kind: 'sweep',
       name,
-      state:
-        unfinished > 0 ? 'failed' : stateOf(search?.hasPassed ? rows.filter((row) => row.verdict === 'held') : rows),
-      verdict: unfinished === 0 ? verdict : `Interrupted: ${verdict}, ${unfinished} unfinished`,
+      state: unfinished > 0 ? 'failed' : search?.hasPassed ? 'held' : state,
+      verdict: unfinished === 0 ? verdicts[state] : `Interrupted: ${verdicts[state]}, ${unfinished} unfinished`,
+      hasCaveats: caveats !== '',
       table: {
         swept: results.variables.join(', ') || 'seed',
         points: points.length,
         seeds: new Set(rows.map(({ seed }) => seed)).size,
       },
     },
-    `${limitSection(search)}${caveatSection([], caveatsOf(rows))}
+    `${limitSection(search)}${search?.hasPassed ? '' : firstReason(failed[0] ?? undecided[0])}
+${cause && `<section><h2>The cause</h2><pre class="command">${escaped(cause)}</pre></section>`}
 <section><h2>Measures</h2>${await figures(plots)}${notes.map((note) => `<p>${escaped(note)}</p>`).join('')}</section>
+${caveats}
 <section><h2>Points</h2>
 <p class="key">${withCode(keyOf(results))}</p>
 ${pointTable(results)}</section>
 ${waysOfPoints(results)}
-${section('What failed', failed)}${cause && `<section><h2>The cause</h2><pre>${escaped(cause)}</pre></section>`}
-${section('What is undecided', undecided)}
+${section('What failed', failed)}${section('What is undecided', undecided)}
 <section><h2>Runs</h2>${runTable(results, rows)}</section>`,
   );
+}
+
+function firstReason(row: SweepRow | undefined): string {
+  if (row?.reason === undefined) return '';
+  const state = stateOfRun(row);
+  const reason = state === 'undecided' ? withCode(row.reason) : escaped(row.reason);
+  const point = assignments({ ...row.variables, seed: String(row.seed) });
+  return `<p class="failure ${state}">${escaped(point)}: ${reason}</p>`;
 }
 
 /** Explains what the table of points shows, and why a figure has no interval. */
@@ -83,6 +103,7 @@ function keyOf({ measures, points }: SweepResults): string {
   return [
     points.some(({ rows }) => rows.length > 1) && 'Each value is the median over the seeds.',
     spreads.some(({ interval, median }) => intervalText(interval, median, '')) && 'CI is a confidence interval.',
+    openEndKey([...spreads, ...points.flatMap(({ rows }) => rows.flatMap((row) => row.measures))]),
     spreads.some(({ samples }) => samples !== undefined) && 'n counts the samples.',
     unsure.length > 0
       && `There is no confidence interval for ${unsure.join(', ')}, since a run gives only one value of each. `
@@ -160,7 +181,7 @@ function runTable({ variables, measures }: SweepResults, rows: readonly SweepRow
       ...variables.map((name) => cell(row.variables[name]!)),
       String(row.seed),
       ...measures.map(({ name }) => measurementCell(measurementOf(row, name))),
-      coloured(row.verdict !== 'held' ? row.verdict : row.undecided ? '? undecided' : 'passed', [row])
+      coloured({ held: 'passed', undecided: '? undecided', failed: row.verdict }[stateOfRun(row)], [row])
         + cell('', decidedReasonOf(row), row.caveats.length > 0 && counted(row.caveats.length, 'caveat'))
         + (row.undecided ? `<small>${withCode(row.undecided)}</small>` : ''),
       `<code>${escaped(row.run ?? '')}</code>`,
@@ -168,9 +189,5 @@ function runTable({ variables, measures }: SweepResults, rows: readonly SweepRow
   );
 }
 
-const coloured = (text: string, rows: readonly SweepRow[]): string => `<span class="${stateOf(rows)}">${text}</span>`;
-
-function stateOf(rows: readonly SweepRow[]): 'held' | 'failed' | 'undecided' {
-  if (rows.some(({ verdict }) => verdict !== 'held')) return 'failed';
-  return passedCountIn(rows) < rows.length ? 'undecided' : 'held';
-}
+const coloured = (text: string, rows: readonly SweepRow[]): string =>
+  `<span class="${stateOfRuns(rows)}">${text}</span>`;

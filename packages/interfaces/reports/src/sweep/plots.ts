@@ -1,6 +1,5 @@
 // The plots of a sweep: each number against the first variable, each series over time, and distributions.
 
-import type { Variables } from '@netreel/scenario';
 import { withTail } from '@netreel/views';
 import {
   type Distribution,
@@ -12,16 +11,17 @@ import {
   measuresOf,
   pointsOf,
 } from '@netreel/requests';
-import { labelOfMeasure } from '../measure-notes.js';
+import { failedCount, labelOfMeasure } from '../measure-notes.js';
 import { LINE_COLOURS } from '../plot/colours.js';
 import { type Line, type Plot, type PlotSet, type Point, SHARE_AXIS, TIME_AXIS, latencyAxis } from '../plot/plot.js';
 import { tailPlot } from '../plot/tail.js';
 import { sweptAxis } from './axis.js';
 import { csvText, seriesCsv } from './csv.js';
 import { barLegend, barsOf, countText, pointsCsv } from './intervals.js';
-import { footnotes, noteTexts } from './notes.js';
+import { footnotes, measurementsIn, noteTexts } from './notes.js';
 import { medianWithBand, pooled } from './over-seeds.js';
-import { PLOTTED_MEASURE, type Plotted, distributedGroups, plotGroups, plottedOf } from './shared-plots.js';
+import { type Plotted, distributedGroups, lineName, plotGroups, plottedOf } from './shared-plots.js';
+import { stateOfRuns } from './states.js';
 
 const PLOTS_PER_MEASURE_MAX = 6;
 const PLOTTED_WORKLOADS_MAX = 20;
@@ -110,10 +110,7 @@ function againstVariable(results: Plotted, groups: readonly SweepPoint[][]): Plo
     results.points.map(({ variables }) => variables[first]!),
   );
   const points = groups.flat();
-  const { notes, marks } = footnotes(
-    points.map(({ rows }) => rows),
-    name,
-  );
+  const { notes, marks } = footnotes(points, name);
   const letters = new Map(points.map((point, place) => [point, marks[place]!]));
   const spreads = results.points.flatMap((point) => point.spreads.get(name) ?? []);
   const least = spreads.reduce((found, { min }) => Math.min(found, min), Infinity);
@@ -131,9 +128,7 @@ function againstVariable(results: Plotted, groups: readonly SweepPoint[][]): Plo
       shape: axis.categories || first === 'seed' ? 'dots' : 'joined dots',
       points: group.map(median),
       bars: group.flatMap((point) => barsOf(x(point), point.spreads.get(name), isLogarithmic)),
-      failed: group
-        .filter(({ rows, spreads }) => spreads.has(name) && rows.some(({ verdict }) => verdict !== 'held'))
-        .map(median),
+      failed: group.filter(({ rows, spreads }) => spreads.has(name) && stateOfRuns(rows) === 'failed').map(median),
       marks: group
         .filter((point) => letters.get(point) !== '' || !point.spreads.has(name))
         .map((point) => [median(point), letters.get(point)!]),
@@ -165,15 +160,12 @@ function againstVariable(results: Plotted, groups: readonly SweepPoint[][]): Plo
 
 function overTime(variables: readonly string[], points: readonly SweepPoint[], measure: SweptMeasure): Plot {
   const { name, unit } = measure;
-  const { notes, marks } = footnotes(
-    points.map(({ rows }) => rows),
-    name,
-  );
+  const { notes, marks } = footnotes(points, name);
   const series = points.map(({ rows }) =>
     rows.map((row) => measurementOf(row, name)?.series ?? []).filter((each) => each.length > 0),
   );
   const lines = points.map((point, place): Line => ({
-    name: markedName(variables, point, marks[place]!),
+    name: markedName(variables, point, marks[place]!, name),
     shape: 'steps',
     ...medianWithBand(series[place]!),
   }));
@@ -250,12 +242,11 @@ function cumulative(
   const shares = runs.map(pooled);
   const counts = runs.map((own) => own.reduce((sum, { answered }) => sum + answered, 0));
   const seeds = seedCount(points);
-  const groups = points.map(({ rows }) => rows);
-  const { notes, marks } = footnotes(groups, name);
+  const { notes, marks } = footnotes(points, name);
   const values = shares.flat().map(([value]) => value);
   const rows = points.flatMap((point, place) => {
     const head = variables.map((each) => point.variables[each]);
-    const text = noteTexts(groups[place]!, name).join('; ');
+    const text = noteTexts(point.rows, name).join('; ');
     const samples = shares[place]!.length > 0 ? shares[place]! : [['', '']];
     return samples.map((sample, rank) => [...head, ...sample, rank === 0 ? text : '']);
   });
@@ -264,7 +255,7 @@ function cumulative(
     x: latencyAxis(Math.min(...values), Math.max(...values)),
     y: SHARE_AXIS,
     lines: points.map((point, place) => ({
-      name: markedName(variables, point, marks[place]!),
+      name: markedName(variables, point, marks[place]!, name),
       shape: 'steps',
       samples: counts[place]!,
       points: [...shares[place]!.slice(0, 1).map(([least]): Point => [least, 0]), ...shares[place]!],
@@ -274,12 +265,12 @@ function cumulative(
   };
 }
 
-const lineName = (names: readonly string[], variables: Variables): string =>
-  names.map((name) => (name === PLOTTED_MEASURE ? variables[name]! : `${name} = ${variables[name]!}`)).join(', ');
-
 /** The letters come first, since a long name is cut at its end. */
-const markedName = (names: readonly string[], { variables }: SweepPoint, letters: string): string =>
-  `${letters && `[${letters}] `}${lineName(names, variables)}`;
+function markedName(names: readonly string[], point: SweepPoint, letters: string, measure: string): string {
+  const name = lineName(names, point.variables);
+  const failed = name && failedCount(measurementsIn(point.rows, measure));
+  return `${letters && `[${letters}] `}${name}${failed ? ` (${failed} failed)` : ''}`;
+}
 
 const seedCount = (points: readonly SweepPoint[]): number =>
   points.reduce((most, { rows }) => Math.max(most, rows.length), 0);

@@ -1,11 +1,15 @@
 // Measures that share a plot are drawn as one measure, with a further variable that says which of them a line shows.
 
+import type { Variables } from '@netreel/scenario';
 import { caveatsOfMeasure } from '@netreel/views';
 import { type SweepPoint, type SweepResults, type SweptMeasure, measurementOf } from '@netreel/requests';
 import { labelOfMeasure } from '../measure-notes.js';
 
 /** No variable of a scenario has a space in its name. */
 export const PLOTTED_MEASURE = 'plotted measure';
+
+export const lineName = (names: readonly string[], variables: Variables): string =>
+  names.map((name) => (name === PLOTTED_MEASURE ? variables[name]! : `${name} = ${variables[name]!}`)).join(', ');
 
 /** What one plot shows. */
 export interface Plotted extends Pick<SweepResults, 'variables' | 'points'> {

@@ -84,6 +84,7 @@ i.error { background: var(--bad); } i.hang { background: #d9930d; }
   .matrix tbody th { grid-column: 1 / -1; font-size: 17px; }
   .matrix td { display: flex; flex-direction: column; }
   .matrix td::before { content: attr(data-fault); color: var(--muted); font-size: 13px; }
+  .finding dl { grid-template-columns: minmax(0, 1fr); }
   .cell { padding: 16px; scroll-margin-top: 12px; }
   .evidence { grid-template-columns: max-content 1fr; } .evidence li > span:last-child { grid-column: 1 / -1; }
 }

@@ -23,8 +23,8 @@ export function storyPage(story: Story, report: Generated['report']): string {
   return reportPage(
     { kind: 'replay', name: `Recording of ${dayOf(fromMs)}`, state, verdict: text, table },
     `<div class="story">${[
-      list(story.isWatched === false ? [NOTHING_WATCHED] : [], 'caveats'),
       section('Timeline', storySvg(story)),
+      list(story.isWatched === false ? [NOTHING_WATCHED] : [], 'caveats'),
       section('What happened', entries.map((entry, place) => entryHtml(story, entry, place)).join('')),
       section('Coverage', list(coverageLines(story), 'caveats')),
       section('Limits of the replay', list(report.gaps.map(local), 'caveats')),
