@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
-import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 
 const folder = temporaryFolder();
 const call = (...words: string[]) => netreel(words, { home: join(folder, 'home') });
@@ -91,4 +91,18 @@ it('has secrets only on request', async () => {
   expect(await exported('refused.yaml')).toBe(false);
   expect(await exported('masked.yaml', '--without-secrets')).toContain('DB_PASSWORD=**************');
   expect(await exported('whole.yaml', '--with-secrets')).toContain('DB_PASSWORD=hunter2hunter2');
+});
+
+it("the console's list of searches has a finding's secrets only on request", async () => {
+  const file = join(folder, 'project/search-secret.yaml');
+  writeFileSync(file, FILES['search.yaml'].replace('--name web', '--name web -e DB_PASSWORD=hunter2hunter2'));
+  await call('explore', file, '--first', '--parallel', '0', '--no-record');
+  const showsSecret = async (...words: string[]) => {
+    const { address, stop } = await startConsole(words, { home: join(folder, 'home') });
+    const headers = { 'x-netreel-token': address.hash.slice(1) };
+    const text = await (await fetch(`${address.origin}/api/searches`, { headers })).text().finally(stop);
+    expect(text).toContain('search-secret');
+    return text.includes('hunter2');
+  };
+  expect([await showsSecret(), await showsSecret('--with-secrets')]).toEqual([false, true]);
 });

@@ -3,9 +3,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { GeneratedFiles, makeFolder } from '@netreel/errors';
-import { listSearches, readSearch } from '@netreel/explore';
+import { type SearchRecord, listSearches, readSearch } from '@netreel/explore';
+import { scenarioValues } from '@netreel/scenario';
+import { outputMask } from '@netreel/share';
 import type { CommandResult } from './api.js';
 import { runCommand } from './commands.js';
+import { maskedSearch } from './masked-search.js';
 import { type ApiRequest, HttpError, type Route } from './route.js';
 
 const SEARCHES_MAX = 20;
@@ -18,7 +21,7 @@ export const SEARCH_ROUTES: readonly Route[] = [
     returns:
       '`[{ id, name, state, runs, runsWanted, coverage, findings }]`; a finding is '
       + '`{ name, check, detail, at, bugs, scheduleLines, file, scenario, recordedRun }`',
-    answer: ({ source }) => listSearches(source.paths.home).slice(0, SEARCHES_MAX),
+    answer: ({ source }) => listSearches(source.paths.home).slice(0, SEARCHES_MAX).map(withoutSecrets),
   },
   {
     method: 'POST',
@@ -29,6 +32,11 @@ export const SEARCH_ROUTES: readonly Route[] = [
     answer: runFinding,
   },
 ];
+
+function withoutSecrets(search: SearchRecord): SearchRecord {
+  for (const { scenario } of search.findings) outputMask.learnFrom(scenarioValues(scenario));
+  return maskedSearch(search, outputMask);
+}
 
 function runFinding({ source: { paths }, parameters, body, signal }: ApiRequest): Promise<CommandResult> {
   const id = parameters.text('SEARCH');

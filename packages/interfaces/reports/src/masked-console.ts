@@ -1,8 +1,7 @@
 // Masks the runs and searches that a page embeds, and leaves out what cannot be masked.
 
-import type { EventLine, ReportData, SearchRecord } from '@netreel/console';
+import { type EventLine, type ReportData, maskedSearch } from '@netreel/console';
 import type { Cell } from '@netreel/drill';
-import { maskedScenario } from '@netreel/scenario';
 import type { ReportRedaction } from '@netreel/share';
 
 /** A line that quotes a piece of a stream: its source, the piece, and a quote unless it was cut. */
@@ -44,19 +43,6 @@ function withoutScripts(snapshot: ReportData['runs'][number], cells: readonly Ce
     return head === undefined ? line : { ...line, text: head + OF_SCRIPT };
   });
   return { ...snapshot, lines };
-}
-
-/** A finding's scenario would not run with a mask in it, so one with a secret is left out. */
-function maskedSearch(search: SearchRecord, redaction: ReportRedaction): SearchRecord {
-  const mask = (text: string): string => redaction.mask(text);
-  return redaction.mask({
-    ...search,
-    findings: search.findings.map(({ movedScenario, ...finding }) =>
-      mask(maskedScenario(finding.scenario, mask)) === finding.scenario
-        ? { ...finding, ...(movedScenario !== undefined && { movedScenario }) }
-        : { ...finding, scenario: '' },
-    ),
-  });
 }
 
 /** A program can write one secret in several pieces, each of which is a line. */
