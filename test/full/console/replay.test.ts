@@ -53,7 +53,7 @@ inBrowser('a run with a replay', () => {
   beforeAll(async () => {
     writeFileSync(join(cwd, 'run.yaml'), JSON.stringify(scenario(AT_ONCE)));
     expect(await call('run', 'run.yaml', '--html', 'run.html')).toMatchObject({ status: 1 });
-    server = await startConsole(['last'], { home, env: { NETREEL_STANDBY: 'off' } });
+    server = await startConsole(['last'], { home, environment: { NETREEL_STANDBY: 'off' } });
   });
   afterAll(() => server.stop());
 
