@@ -14,7 +14,8 @@ function framesUnder(path?: { from: string[]; to: string[] }): (readonly [number
   for (const { name } of lab.lab.nodes) lab.order(name, order);
   lab.command('host2', 'iperf3 -s -D', SECOND);
   expect(lab.command('host1', 'iperf3 -c 192.168.65.12 -n 3M', 10 * SECOND)).toMatchObject({ exit: 0 });
-  const records = lab.commits[lab.lab.nodes.findIndex(({ name }) => name === 'host1')]!.flatMap((commit) => commit.records);
+  const sender = lab.lab.nodes.findIndex(({ name }) => name === 'host1');
+  const records = lab.commits[sender]!.flatMap((commit) => commit.records);
   return records.flatMap((record) =>
     record.kind === 'envelope' && 'segments' in record.body ? [[record.arrivesAt, Number(record.body.segments)]] : [],
   );
