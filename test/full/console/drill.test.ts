@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DrillTable } from '@netreel/drill';
 import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
+import { itInRelease } from '../../support/extent.js';
 import { browserTab, inBrowser } from './tab.js';
 
 const home = temporaryFolder();
@@ -44,6 +45,19 @@ inBrowser('its page', () => {
     expect(await shown.innerText()).toMatch(/web is cut off[^]*web-partition\.yaml[^]*Lost packets/);
     await tab.page.locator('#console').waitFor({ state: 'hidden' });
     await tab.expectAccessible();
+  });
+
+  itInRelease('says which of its variants a card shows', async () => {
+    const web = { image: 'nginx', restart: 'always', ports: ['8080:80'], depends_on: ['cache'] };
+    writeFileSync(join(home, 'two.yaml'), JSON.stringify({ services: { web, cache: { image: 'redis' } } }));
+    const steps = [
+      { workload: { name: 'visitors', from: 'router', to: 'http://host1:8080/', rate: '1/s', for: '1m' } },
+    ];
+    writeFileSync(join(home, 'hard.yaml'), JSON.stringify({ hosts: 1, compose: 'two.yaml', steps }));
+    const line = 'drill hard.yaml --service web --fault kill --parallel 1 --html hard.html --json';
+    const { variants, action } = lastObject<DrillTable>(await netreel(line.split(' '), { home, cwd: home })).cells[0]!;
+    await tab.visit(join(home, 'hard.html'));
+    await tab.see('.cell .method', `Of ${variants!.length} variants, this is the worst: ${action}.`);
   });
 
   it('of a Compose project names the file with the fixes that helped', async () => {

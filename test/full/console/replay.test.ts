@@ -103,18 +103,27 @@ inBrowser('a run with a replay', () => {
     expect(await values()).toContain('round trip 30 ms');
   });
 
-  it('has the same in its page, where an undecided step has a colour of its own', async () => {
+  it('has the same in its page', async () => {
     await tab.visit(join(cwd, 'run.html'));
     await expectCountOfCheck();
     await expectWaterfall();
     expect(await values()).toContain('past.csv 2026-03-03 14:00:0');
-    const colours = await tab.page.evaluate(`['held', 'failed', 'fault', 'undecided'].map((name) => {
-      const [row, bar] = ['.steps li', '.timeline a rect'].map((selector) => document.querySelector(selector));
-      for (const each of [row, bar]) each.setAttribute('class', name);
-      return [getComputedStyle(row.querySelector('code')).color, getComputedStyle(bar).fill];
-    })`);
-    const [inList, inTimeline] = (colours as string[][]).pop()!;
-    expect([inList, (colours as string[][]).flat().includes(inList!)]).toEqual([inTimeline, false]);
+  });
+});
+
+inBrowser("a run's page", () => {
+  it('gives an undecided step a colour of its own, in the list and in the timeline', async () => {
+    const steps = [{ host1: 'true' }, { fault: { loss: '100%', port: 81, for: '1s' } }, { host1: 'true' }];
+    writeFileSync(join(cwd, 'idle.yaml'), JSON.stringify({ hosts: 1, steps }));
+    await call('run', 'idle.yaml', '--html', 'idle.html');
+    await tab.visit(join(cwd, 'idle.html'));
+    const coloursOf = (selector: string, property: string) =>
+      tab.page.evaluate<string[]>(
+        `[...document.querySelectorAll('${selector}')].map((each) => getComputedStyle(each).${property})`,
+      );
+    const inList = await coloursOf('.steps li code', 'color');
+    expect(new Set(inList).size).toBe(steps.length);
+    expect(await coloursOf('.timeline rect.undecided', 'fill')).toEqual([inList.at(-1)]);
   });
 });
 
