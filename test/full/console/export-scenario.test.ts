@@ -95,8 +95,15 @@ it('has secrets only on request', async () => {
 
 it("the console's list of searches has a finding's secrets only on request", async () => {
   const file = join(folder, 'project/search-secret.yaml');
-  writeFileSync(file, FILES['search.yaml'].replace('--name web', '--name web -e DB_PASSWORD=hunter2hunter2'));
-  await call('explore', file, '--first', '--parallel', '0', '--no-record');
+  const steps = [
+    { host1: 'docker run -d --name web -p 8080:80 -e DB_PASSWORD=hunter2hunter2 nginx' },
+    { workload: { name: 'users', from: 'host2', to: 'http://host1:8080/', rate: '5/s', for: '10s' } },
+    { wait: '12s' },
+  ];
+  const search = { hosts: 2, steps, availability: [{ of: 'users' }], explore: { kinds: ['kill'] } };
+  writeFileSync(file, JSON.stringify(search));
+  const found = await outcomeOf('explore', file, '--first', '--runs', '20', '--parallel', '0', '--no-record');
+  expect(found).toMatchObject({ failures: [{}] });
   const showsSecret = async (...words: string[]) => {
     const { address, stop } = await startConsole(words, { home: join(folder, 'home') });
     const headers = { 'x-netreel-token': address.hash.slice(1) };
