@@ -4,7 +4,7 @@
 # NETREEL_RUN names the run (default: compose). A finished run is not repeated: give each run a new name.
 
 x-container: &container
-  image: netreel:0.11.0
+  image: netreel:0.12.0
   pull_policy: never
   read_only: true
   tmpfs: [/tmp]

@@ -10,7 +10,7 @@
 name: netreel-lab
 
 x-container: &container
-  image: netreel:0.11.0
+  image: netreel:0.12.0
   pull_policy: never
   network_mode: host
   read_only: true

@@ -30,7 +30,7 @@ spec:
       securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: prepare
-          image: netreel:0.11.0
+          image: netreel:0.12.0
           command: [netreel, cluster, prepare, $(NETREEL_RUN), tour.yaml]
           envFrom: [{ configMapRef: { name: netreel-run } }]
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
@@ -58,7 +58,7 @@ spec:
       securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: host-agent
-          image: netreel:0.11.0
+          image: netreel:0.12.0
           command: [sh, -c, 'NETREEL_NODES=host$((JOB_COMPLETION_INDEX + 1)) exec netreel cluster host-agent']
           envFrom: [{ configMapRef: { name: netreel-run } }]
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
@@ -85,7 +85,7 @@ spec:
       securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: overlay
-          image: netreel:0.11.0
+          image: netreel:0.12.0
           command: [netreel, cluster, overlay]
           envFrom: [{ configMapRef: { name: netreel-run } }]
           env: [{ name: NETREEL_NODES, value: "overlay,router" }]
@@ -113,7 +113,7 @@ spec:
       securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: conductor
-          image: netreel:0.11.0
+          image: netreel:0.12.0
           command: [netreel, cluster, conductor]
           envFrom: [{ configMapRef: { name: netreel-run } }]
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }

@@ -22,7 +22,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: worker
-          image: netreel:0.11.0
+          image: netreel:0.12.0
           command: [netreel, worker]
           args: [--parallel=2, "--store=$(STORE)", --max-age=14d, "--metrics=0.0.0.0:9464", --grace=100s]
           envFrom:

@@ -4,7 +4,7 @@ import { buildHash } from '@netreel/runtime';
 import { ownCommit } from './commit.js';
 
 /** Of package.json; part of every manifest. */
-export const CODE_VERSION = '0.11.0';
+export const CODE_VERSION = '0.12.0';
 
 /** This build, as `--version` prints it. */
 export const versionText = (): string => describeBuild(CODE_VERSION, ownCommit(), buildHash());
