@@ -43,7 +43,7 @@ function linksOf(text: string): { readonly target: string; readonly line: number
   return found;
 }
 
-const ROOT_FOLDERS = '(?:packages|services|deploy|test|docs|proto|scenarios)';
+const ROOT_FOLDERS = '(?:packages|services|deploy|test|docs|contributing|proto|scenarios)';
 /** Between backticks, a folder or a file; in commands to be typed, whatever ends like a file. */
 const FROM_ROOT = [
   new RegExp(`\`(${ROOT_FOLDERS}/[\\w./-]*[\\w/])\``, 'g'),
@@ -59,7 +59,7 @@ const PARTIAL = /`(src\/[\w./-]*|[\w-][\w./-]*\.tsx?)`/g;
 export function checkPaths(path: string, text: string, known: ReadonlySet<string>): string[] {
   const folder = posix.dirname(path);
   const isOfPackage = /^(packages|services)\//.test(path);
-  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^docs\/(adr|contributing)\//.test(path);
+  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^contributing\//.test(path);
   const near = isAboutCode ? [...known].filter((each) => !isOfPackage || each.startsWith(`${folder}/`)) : [];
   const exists = (name: string): boolean => known.has(name) || known.has(posix.join(folder, name))
     || near.some((each) => each.endsWith(`/${name}`));

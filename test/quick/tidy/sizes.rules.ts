@@ -1,7 +1,7 @@
 import { checkSizes } from './sizes.js';
 import { expectNone, files, isCode, members, read, sourceOf } from './tree.js';
 
-const GUIDE = /^(docs\/(?!(about|adr|contributing|reference|rules)\/)\w+\/.+\.md|deploy\/README\.md)$/;
+const GUIDE = /^(docs\/(?!(about|reference|rules)\/)\w+\/.+\.md|deploy\/README\.md)$/;
 
 const wordsOf = (page: string): number => read(page).match(/\S+/g)!.length;
 

@@ -14,7 +14,7 @@ const PAGES = [
   'README.md',
   'deploy/README.md',
   ...readdirSync(join(ROOT, 'docs'), { encoding: 'utf8', recursive: true })
-    .filter((name) => name.endsWith('.md') && !/^(adr|contributing|reference|rules)\//.test(name))
+    .filter((name) => name.endsWith('.md') && !/^(reference|rules)\//.test(name))
     .map((name) => `docs/${name}`),
 ];
 

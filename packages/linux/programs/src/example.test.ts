@@ -1,4 +1,4 @@
-// The example of docs/contributing/write-a-program.md, taken from the page.
+// The example of contributing/write-a-program.md, taken from the page.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { serve } from './program/service/serve.js';
 import { basePrograms, catalogueOf } from './catalogue.js';
 import { twoContainers } from './testing.js';
 
-const page = readFileSync(join(__dirname, '../../../../docs/contributing/write-a-program.md'), 'utf8');
+const page = readFileSync(join(__dirname, '../../../../contributing/write-a-program.md'), 'utf8');
 const source = /```ts\n([^]*?)```/.exec(page)![1]!;
 // Its types stand in one line; without them it is a script.
 const script = source.replace('export ', '').replace('sys: Sys, argv: readonly string[]): Operation<number>',
