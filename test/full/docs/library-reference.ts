@@ -1,17 +1,47 @@
-// The reference of the library: the declaration of each export, with its comments, as editors show it.
+// The reference of the library: each function and class with its comment. The declarations in the package say the rest.
 
 import { posix } from 'node:path';
 import ts from 'typescript-syntax';
 import { LACKING } from '../../../packages/interfaces/library/src/lacking-keys.js';
-import { files, read, sourceOf } from '../../quick/tidy/tree.js';
+import { sourceOf } from '../../quick/tidy/tree.js';
 import { code, table } from '../../support/markdown.js';
-import { originOf } from './library-types.js';
 
 const FOLDER = 'packages/interfaces/library/src';
 
-function declarationsOf(file: string): readonly ts.Statement[] {
-  const { outputText } = ts.transpileDeclaration(read(file), { compilerOptions: { stripInternal: true } });
-  return ts.createSourceFile('module.d.ts', outputText, ts.ScriptTarget.Latest, true).statements;
+interface Export {
+  readonly name: string;
+  /** The first declaration, which has the comment. */
+  readonly declaration: ts.Statement;
+}
+
+export function libraryReference(): string {
+  const exports = exportedValues().sort((one, other) => one.name.localeCompare(other.name, 'en'));
+  const isClass = ({ name }: Export): boolean => /^[A-Z]/.test(name);
+  const rowsOf = (some: readonly Export[]): string[][] =>
+    some.map(({ name, declaration }) => [code(name + parametersOf(declaration)), meaningOf(declaration)]);
+  return [
+    '## Functions',
+    table(['Function', 'What it does'], rowsOf(exports.filter((each) => !isClass(each)))),
+    '## Classes',
+    table(['Class', 'What it is'], rowsOf(exports.filter(isClass))),
+    '## Keys that are no options',
+    lackingKeys(),
+  ].join('\n\n');
+}
+
+/** The functions and classes. `Lab` and `Host` are classes, but exported as types, since only `startLab` makes them. */
+function exportedValues(): Export[] {
+  return sourceOf(`${FOLDER}/index.ts`)
+    .statements.filter(ts.isExportDeclaration)
+    .flatMap((line) => {
+      const file = posix.join(FOLDER, (line.moduleSpecifier as ts.StringLiteral).text.replace(/\.js$/, '.ts'));
+      return (line.exportClause as ts.NamedExports).elements.flatMap(({ name: { text: name } }) => {
+        const declaration = sourceOf(file).statements.find((each) => nameOf(each) === name);
+        if (line.isTypeOnly && !(declaration && ts.isClassDeclaration(declaration))) return [];
+        if (declaration === undefined) throw new Error(`${file} does not declare ${name}`);
+        return [{ name, declaration }];
+      });
+    });
 }
 
 function nameOf(statement: ts.Statement): string | undefined {
@@ -19,50 +49,31 @@ function nameOf(statement: ts.Statement): string | undefined {
   return (named as ts.NamedDeclaration).name?.getText();
 }
 
-const publicText = (declaration: string): string =>
-  declaration
-    .trim()
-    .replace(/^export (declare )?/m, '')
-    .replace(/^( *\/\*\*.*\*\/\n)? *private .*\n/gm, '')
-    .replace(/^( {4})+/gm, (indent) => ' '.repeat(indent.length / 2));
-
-/** An interface that is made from a scenario's shape names its key, and shows only the members that differ. */
-function textOf(statement: ts.Statement): string {
-  const origin = originOf(nameOf(statement)!);
-  if (origin === undefined || !ts.isInterfaceDeclaration(statement)) return publicText(statement.getFullText());
-  const head = statement.getSourceFile().text.slice(statement.pos, statement.members.pos);
-  const own = statement.members.filter((member) => origin.ownMembers.includes(member.name!.getText()));
-  const keys = origin.key === '' ? 'The top-level keys' : `The keys below \`${origin.key.replace('*', 'NAME')}\``;
-  const note = `    // ${keys} of a scenario${own.length > 0 ? ', with these differences:' : '.'}`;
-  return publicText(`${head}\n${note}${own.map((member) => member.getFullText()).join('')}\n}`);
-}
-
-/** The interface that a file of the library hands on from another package. */
-function handedOn(file: string, name: string): ts.Statement[] {
-  const [, from] = new RegExp(`^export type \\{.*\\b${name}\\b.*'@netreel/(.*)';`, 'm').exec(read(file)) ?? [];
-  const origin = files.find(
-    (path) => path.includes(`/${from!}/src/`) && read(path).includes(`export interface ${name} `),
+function parametersOf(declaration: ts.Statement): string {
+  if (!ts.isFunctionDeclaration(declaration)) return '';
+  const names = declaration.parameters.map(
+    ({ name, questionToken, initializer }) =>
+      (ts.isIdentifier(name) ? name.text : 'options')
+      + (questionToken === undefined && initializer === undefined ? '' : '?'),
   );
-  if (origin === undefined) throw new Error(`${file} does not declare ${name}`);
-  return declarationsOf(origin).filter((each) => nameOf(each) === name);
+  return `(${names.join(', ')})`;
 }
 
-export function libraryReference(): string {
-  const sections = sourceOf(`${FOLDER}/index.ts`)
-    .statements.filter(ts.isExportDeclaration)
-    .flatMap((line) => {
-      const file = posix.join(FOLDER, (line.moduleSpecifier as ts.StringLiteral).text.replace(/\.js$/, '.ts'));
-      const declarations = declarationsOf(file);
-      return (line.exportClause as ts.NamedExports).elements.map(({ name: { text: name } }) => {
-        const own = declarations.filter((each) => nameOf(each) === name);
-        const texts = (own.length > 0 ? own : handedOn(file, name)).map(textOf);
-        return `## ${name}\n\n\`\`\`ts\n${texts.join('\n')}\n\`\`\``;
-      });
-    });
-  return [...sections.sort((a, b) => a.localeCompare(b, 'en')), '## Keys that are no options', lackingKeys()].join(
-    '\n\n',
-  );
+/** The comment, and of a class that is no error also its public members. */
+function meaningOf(declaration: ts.Statement): string {
+  const comment = (ts.getTextOfJSDocComment(ts.getJSDocCommentsAndTags(declaration).at(-1)?.comment) ?? '')
+    .replace(/\{@link ([\w.]+) ?\}/g, '`$1`')
+    .replaceAll('\n', ' ');
+  if (!ts.isClassDeclaration(declaration) || declaration.name!.text.endsWith('Failed')) return comment;
+  const names = declaration.members.filter(isPublic).map((member) => code(member.name!.getText()));
+  return comment && `${comment} It has ${[...new Set(names)].join(', ')}.`;
 }
+
+const isPublic = (member: ts.ClassElement): boolean =>
+  member.name !== undefined
+  && ts.isIdentifier(member.name)
+  && (ts.getCombinedModifierFlags(member) & ts.ModifierFlags.NonPublicAccessibilityModifier) === 0
+  && !ts.getJSDocTags(member).some(({ tagName }) => tagName.text === 'internal');
 
 function lackingKeys(): string {
   const keysWith = (reason: string): string[] => Object.keys(LACKING).filter((key) => LACKING[key] === reason);

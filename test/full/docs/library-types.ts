@@ -142,18 +142,6 @@ const FURTHER_MEMBERS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** For an interface that is made from a shape: its key in a scenario, and the members with a meaning of their own. */
-export function originOf(name: string): { key: string; ownMembers: string[] } | undefined {
-  const key = DECLARED[name]?.[1];
-  if (key === undefined) return undefined;
-  const parent = key === '' ? '^' : `${key}.`;
-  const described = Object.entries(OWN).flatMap(([path, { description }]) =>
-    description !== undefined && path.startsWith(parent) ? optionName(scenarioShape, path.slice(parent.length)) : [],
-  );
-  const further = (FURTHER_MEMBERS[name] ?? []).map((member) => /readonly (\w+)/.exec(member)![1]!);
-  return { key, ownMembers: [...described, ...further] };
-}
-
 const keysBesideLoad = Object.keys({ ...clientsKeys, ...commandsKeys })
   .filter((key) => key !== 'clients')
   .map((key) => `'${optionName(workloadShape, key)}'`);

@@ -9,7 +9,6 @@ import { checkReference, faultReference, keyReference } from './scenario-referen
 import { searchReference } from './search-reference.js';
 import { systemCallReference } from './system-call-reference.js';
 
-// The library's page quotes these files, so they are written first.
 it("the library's types are current", () => {
   for (const [path, text] of libraryTypes()) expectGeneratedFile(path, text);
 });

@@ -45,13 +45,23 @@ type Keys = readonly (readonly [key: string, description: string])[];
 
 /** A mapping with fewer keys is repeated, since that is as short as a reference to it. */
 const SHARED_KEYS_MIN = 3;
+/** Descriptions with fewer words together are repeated for the same reason. */
+const SHARED_WORDS_MIN = 9;
 
-/** Lists the keys of a mapping once. A later mapping with the same keys names the first, which `firstWith` keeps. */
-function withoutRepeats(keys: Keys, firstWith: Map<string, string>): Keys {
+/** Where a mapping or a key was first listed, by its content. */
+type FirstPlaces = Map<string, string>;
+
+const parentOf = (key: string): string => key.slice(0, Math.max(0, key.lastIndexOf('.')));
+
+const keysUnder = (keys: Keys, key: string): Keys =>
+  keys.flatMap(([each, text]) => (each.startsWith(`${key}.`) ? [[each.slice(key.length), text] as const] : []));
+
+/** Lists the keys of a mapping once. A later mapping with the same keys names the first. */
+function withoutRepeatedMappings(keys: Keys, firstWith: FirstPlaces): Keys {
   const repeated: string[] = [];
   return keys.flatMap(([key, description]) => {
     if (repeated.some((parent) => key.startsWith(parent))) return [];
-    const below = keys.flatMap(([each, text]) => (each.startsWith(`${key}.`) ? [[each.slice(key.length), text]] : []));
+    const below = keysUnder(keys, key);
     const content = JSON.stringify(below);
     const first = firstWith.get(content);
     if (first === undefined) {
@@ -60,6 +70,25 @@ function withoutRepeats(keys: Keys, firstWith: Map<string, string>): Keys {
     }
     repeated.push(`${key}.`);
     return [[key, `${description}. It has the keys of ${code(first)}`] as const];
+  });
+}
+
+/** The keys of a mapping that an earlier mapping has with the same meaning share one row, which names that mapping. */
+function rowsOf(keys: Keys, firstWith: FirstPlaces, section: string): string[][] {
+  const groups = Map.groupBy(keys, ([key, description]) => {
+    const parent = parentOf(key);
+    const place = parent === '' ? `in ${section}` : `below ${code(parent)}`;
+    const content = JSON.stringify([key.split('.').at(-1), description]);
+    const first = firstWith.get(content);
+    if (first === undefined) firstWith.set(content, place);
+    return first === undefined || keysUnder(keys, key).length > 0 ? key : `${parent}\nAs ${first}`;
+  });
+  return [...groups].flatMap(([name, group]) => {
+    const reference = name.split('\n')[1];
+    const words = group.flatMap(([, description]) => description.split(' '));
+    return reference === undefined || words.length < SHARED_WORDS_MIN
+      ? group.map(([key, description]) => [code(key), escaped(description)])
+      : [[group.map(([key]) => code(key)).join(', '), reference]];
   });
 }
 
@@ -82,17 +111,21 @@ const keysBelow = (parent: RegExp): Map<string, string> =>
   );
 
 export function keyReference(): string {
-  const firstWith = new Map<string, string>();
-  const sections = {
-    'Top level': [...keysOf(schema)].filter(isOwnKey),
-    'Steps': [...keysOf(schema.definitions.step)].filter(isOwnKey),
-    'Events of measures': [...keysBelow(EVENT_KEY)],
-    'A distribution': [...keysBelow(DISTRIBUTION_KEY)],
-    'An operation of a workload': [...keysOf(schema.definitions.operation)],
+  const [mappings, meanings]: [FirstPlaces, FirstPlaces] = [new Map(), new Map()];
+  const section = (title: string, keys: Keys): string => {
+    const link = `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
+    const rows = rowsOf(withoutRepeatedMappings(keys, mappings), meanings, link);
+    return `## ${title}\n\n${table(['Key', 'Meaning'], rows)}`;
   };
-  return Object.entries(sections)
-    .map(([title, keys]) => `## ${title}\n\n${keyTable(withoutRepeats(keys, firstWith))}`)
-    .join('\n\n');
+  // Several keys of a workload hold an operation. Its section is made first, so that they refer to it.
+  const operation = section('An operation of a workload', [...keysOf(schema.definitions.operation)]);
+  return [
+    section('Top level', [...keysOf(schema)].filter(isOwnKey)),
+    section('Steps', [...keysOf(schema.definitions.step)].filter(isOwnKey)),
+    section('Events of measures', [...keysBelow(EVENT_KEY)]),
+    section('A distribution', [...keysBelow(DISTRIBUTION_KEY)]),
+    operation,
+  ].join('\n\n');
 }
 
 export function faultReference(): string {
