@@ -63,6 +63,10 @@ describe('from a tarball', () => {
     ).toBe(history);
   });
 
+  it('explains a rule with its example', () => {
+    expect(run(place, COMMAND, ['explain', 'restart-limit'])).toMatch(/^ {4}\+ +restart: unless-stopped$/m);
+  });
+
   it('has the library', () => expectLibrary(place));
 
   describeOrdinaryUser(() => place);

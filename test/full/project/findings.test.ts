@@ -206,7 +206,7 @@ describe('drill.accept', () => {
   });
 });
 
-test('explain prints the page of a rule, and lists the rules', async () => {
+test('explain describes a rule, and lists the rules', async () => {
   const folder = projectOf({});
   expect((await folder.netreel('explain restart-limit')).stdout).toMatch(
     /^restart-limit\n[^]*^ {4}\+ +restart: unless-stopped$/m,

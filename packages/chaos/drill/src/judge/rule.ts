@@ -9,7 +9,7 @@ import type { SymptomKind } from './symptom.js';
 import type { TrailPair } from './trail-evidence.js';
 
 export interface Rule {
-  /** The name of its file, its page and its example. */
+  /** The name of its file and its example. */
   readonly id: string;
   /** A match is a failure in a cell with such a symptom, and a warning in any other. */
   readonly explains: readonly SymptomKind[];
@@ -27,7 +27,7 @@ export interface Rule {
   match(facts: JudgedRun): Match[];
 }
 
-/** The text of a rule's page, in Markdown. */
+/** What `netreel explain` prints of a rule. A link to the manual is written `[words](docs/PAGE.md)`. */
 export interface RuleDocs {
   /** What happens, in one sentence. */
   readonly summary: string;

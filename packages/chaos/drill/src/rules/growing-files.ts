@@ -13,7 +13,7 @@ export const rule: Rule = {
     summary: 'Files outside the volumes grow for as long as the container exists.',
     why:
       'Temporary files are never deleted, or a log goes to a file that nothing rotates. They fill the disk of the '
-      + 'host, or its memory if they are in a tmpfs. [A soak](../drills/soak.md) finds it.',
+      + 'host, or its memory if they are in a tmpfs. [A soak](docs/drills/soak.md) finds it.',
     remedy:
       'Delete each temporary file after its use, and write logs to standard output, where Docker can rotate them. '
       + 'If the service cleans up at an age or a size that the soak did not reach, accept the finding.',

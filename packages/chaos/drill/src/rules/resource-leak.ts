@@ -23,7 +23,7 @@ export const rule: Rule = {
     why:
       'It opens something for each request or on a timer, and never closes it. Tests and short drills pass, and '
       + 'after hours or days the service meets a limit. A leak of connections also locks all other clients out of '
-      + 'their server. [A soak](../drills/soak.md) finds it.',
+      + 'their server. [A soak](docs/drills/soak.md) finds it.',
     remedy:
       'Create clients, pools and loggers once, at the start, and close all else also after an error. A higher limit '
       + 'only delays the outage. If the growth has a bound that the soak did not reach, accept the finding.',

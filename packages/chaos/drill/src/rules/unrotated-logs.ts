@@ -15,7 +15,7 @@ export const rule: Rule = {
     summary: "The containers' logs grow until the disk is full.",
     why:
       "Docker's default log driver keeps all output of a container. On a full disk, databases refuse writes and may "
-      + 'not start again. [A soak](../drills/soak.md) reports this once for all services, under the name `project`.',
+      + 'not start again. [A soak](docs/drills/soak.md) reports this once for all services, under the name `project`.',
     remedy:
       'Give each service `logging` with `max-size`, which the drill tries, or the driver `local`. If your hosts '
       + 'rotate logs by their daemon.json, copy its `log-driver` and `log-opts` to the key `daemon` of your scenario.',

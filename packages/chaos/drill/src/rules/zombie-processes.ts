@@ -12,7 +12,7 @@ export const rule: Rule = {
     why:
       "A container's first process inherits every process whose parent has ended, such as the helper of a health "
       + 'check. Most servers never wait for those, so each keeps its process id until no new process can start. '
-      + '[A soak](../drills/soak.md) finds it.',
+      + '[A soak](docs/drills/soak.md) finds it.',
     remedy:
       "Set `init: true`, which the drill tries. Docker's own init then waits for them. It does not help against the "
       + 'children of a program that still runs: that program has to wait for them.',
