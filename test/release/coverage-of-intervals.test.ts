@@ -87,7 +87,7 @@ const OTHERS: Queue[] = (['M/M/1', 'M/D/1'] as const).flatMap((kind): Queue[] =>
   [kind, 0.95, 20_000],
 ]);
 
-it('intervals include the true values in nine runs of ten or more, as the manual says', () => {
+it('intervals include the true values in nine runs of ten or more, as the table beside this test says', () => {
   const settled = SETTLED.map(coverageOf);
   const all = [...settled, ...OTHERS.map(coverageOf)];
   const head = ['Queue', 'Load', 'Requests', 'Mean', 'p50', 'p99', 'Share within the p90', 'Mean of five seeds'];
@@ -98,7 +98,7 @@ it('intervals include the true values in nine runs of ten or more, as the manual
     ...takes.map(({ covered, warned }) => `${covered} % (${warned} %)`),
     `${overSeeds} %`,
   ]);
-  expectGenerated('docs/experiments/certainty.md', table(head, rows));
+  expectGenerated('test/release/coverage-of-intervals.md', table(head, rows));
   const figures = all.flatMap(({ takes, overSeeds }) => [...takes.map(({ covered }) => covered), overSeeds]);
   expect(Math.min(...figures)).toBeGreaterThanOrEqual(90);
   for (const { takes } of settled) expect([takes[0]!.covered < 100, takes[0]!.warned <= 1]).toEqual([true, true]);

@@ -1,5 +1,5 @@
 // Generated scenarios and tests with harmful and harmless faults: the cause has exactly the harmful ones.
-// docs/about/validation.md has the figures of all cases.
+// test/soak/README.md has the figures of all cases.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

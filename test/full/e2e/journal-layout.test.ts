@@ -1,4 +1,4 @@
-// Reads a run in Redis as docs/reference/history-format.md says: with redis-cli, protoc and sha256sum alone.
+// Reads a run in Redis as proto/README.md says: with redis-cli, protoc and sha256sum alone.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -91,7 +91,7 @@ steps:
 });
 
 it('the page says what the test does', () => {
-  const page = readFileSync(join(ROOT, 'docs/reference/history-format.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'proto/README.md'), 'utf8');
   for (const key of ['netreel:runs', 'netreel:{RUN/NODE}:commits', 'protoc -I proto --decode netreel.v1.Commit']) {
     expect(page).toContain(key);
   }

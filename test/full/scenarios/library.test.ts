@@ -57,7 +57,7 @@ describe('the library of failures', () => {
   });
 
   it('the page lists each', () => {
-    const page = readFileSync(join(folder, '..', 'docs/reference/docker-bugs.md'), 'utf8');
-    for (const name of stories) expect(page).toContain(`(../../scenarios/failures/${name})`);
+    const page = readFileSync(join(folder, 'failures/README.md'), 'utf8');
+    for (const name of stories) expect(page).toContain(`(${name})`);
   });
 });

@@ -1,4 +1,4 @@
-// The series of a path in the compact form that runs store. docs/reference/history-format.md describes it.
+// The series of a path in the compact form that runs store. proto/README.md describes it.
 
 import type { StepSeries } from '@netreel/sim';
 import type { PathSeries } from './history.js';

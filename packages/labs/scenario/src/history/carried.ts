@@ -1,4 +1,4 @@
-// A history as a run carries it in place of its file. docs/reference/history-format.md describes the form.
+// A history as a run carries it in place of its file. proto/README.md describes the form.
 
 import { type HistoryPath, type NetworkHistory, type PackedSeries, packSeries, unpackSeries } from '@netreel/host';
 import { TableError } from '../links/table.js';
