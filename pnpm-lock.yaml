@@ -248,6 +248,9 @@ importers:
 
   packages/base/text:
     dependencies:
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
       fastest-levenshtein:
         specifier: 1.0.16
         version: 1.0.16
@@ -320,6 +323,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
@@ -383,6 +389,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../../labs/network-history
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../labs/scenario
@@ -726,6 +735,9 @@ importers:
       '@netreel/native':
         specifier: workspace:*
         version: link:../../io/native
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../../labs/network-history
       '@netreel/observe':
         specifier: workspace:*
         version: link:../observe
@@ -1203,6 +1215,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../../labs/network-history
       '@netreel/observe':
         specifier: workspace:*
         version: link:../../chaos/observe
@@ -1375,6 +1390,9 @@ importers:
       '@netreel/load':
         specifier: workspace:*
         version: link:../../linux/load
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../../labs/network-history
       '@netreel/outside':
         specifier: workspace:*
         version: link:../../labs/outside
@@ -1477,6 +1495,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../../labs/network-history
       '@netreel/queue':
         specifier: workspace:*
         version: link:../../chaos/queue
@@ -1658,6 +1679,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../network-history
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../../base/patterns
@@ -1709,9 +1733,6 @@ importers:
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../../io/protocol
-      '@netreel/scenario':
-        specifier: workspace:*
-        version: link:../scenario
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
@@ -1770,6 +1791,9 @@ importers:
       '@netreel/native':
         specifier: workspace:*
         version: link:../../io/native
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../network-history
       '@netreel/nodejs':
         specifier: workspace:*
         version: link:../../guests/nodejs
@@ -1806,6 +1830,33 @@ importers:
       '@netreel/world':
         specifier: workspace:*
         version: link:../../cluster/world
+
+  packages/labs/network-history:
+    dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../io/errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../../cluster/views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../../base/wire
+      csv-parse:
+        specifier: 7.0.3
+        version: 7.0.3
+      zod:
+        specifier: 4.7.3
+        version: 4.7.3
 
   packages/labs/outside:
     dependencies:
@@ -1851,6 +1902,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../network-history
       '@netreel/reach':
         specifier: workspace:*
         version: link:../../cluster/reach
@@ -1920,6 +1974,9 @@ importers:
       '@netreel/load':
         specifier: workspace:*
         version: link:../../linux/load
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../network-history
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../../base/patterns
@@ -1947,9 +2004,6 @@ importers:
       '@netreel/world':
         specifier: workspace:*
         version: link:../../cluster/world
-      csv-parse:
-        specifier: 7.0.3
-        version: 7.0.3
       htmlparser2:
         specifier: 12.1.0
         version: 12.1.0
@@ -1980,6 +2034,9 @@ importers:
       '@netreel/images':
         specifier: workspace:*
         version: link:../../guests/images
+      '@netreel/network-history':
+        specifier: workspace:*
+        version: link:../network-history
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../../base/patterns

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { outagesOf } from '@netreel/host';
-import { readHistoryText } from '@netreel/scenario';
+import { readHistoryText } from '@netreel/network-history';
 import { isInstalled } from '../../support/terminal.js';
 
 const canRun = process.getuid?.() === 0 && ['unshare', 'ip', 'iptables', 'ping', 'busybox', 'fping'].every(isInstalled);

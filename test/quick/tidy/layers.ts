@@ -88,13 +88,13 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@xterm/addon-fit': { room: 'page' },
   'ws': { rooms: ['console', 'debug'] },
   '@types/ws': { rooms: ['console', 'debug'] },
-  'csv-parse': { room: 'scenario' },
+  'csv-parse': { room: 'network-history' },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
   'yaml': { rooms: ['project', 'init',
     'console', 'scenario', 'trials', 'clone', 'recorder', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
   'smol-toml': { room: 'servers', file: 'packages/linux/servers/src/traefik/settings.ts' },
-  'zod': { rooms: ['scenario', 'clone', 'project', 'init', 'cli', 'run-store', 'queue'] },
+  'zod': { rooms: ['scenario', 'network-history', 'clone', 'project', 'init', 'cli', 'run-store', 'queue'] },
 };
 
 /** Parts of rooms that may be asked for alone, by those who cannot wait for all of a room. */

@@ -31,6 +31,7 @@ const AREAS = {
     'packages/interfaces/library',
     'packages/interfaces/cli',
     'packages/interfaces/reports',
+    'packages/labs/network-history',
     'packages/labs/scenario',
     'packages/labs/clone',
     'packages/labs/recorder',
@@ -94,7 +95,11 @@ const AREAS = {
     'packages/cluster/views/src/checks',
   ],
   'full/servers': ['packages/linux/servers'],
-  'full/sites': ['packages/cluster/host/src/sites', 'packages/cluster/host/src/control'],
+  'full/sites': [
+    'packages/labs/network-history',
+    'packages/cluster/host/src/sites',
+    'packages/cluster/host/src/control',
+  ],
   'full/supervisor': ['packages/guests/supervisor', 'packages/io/native'],
   'full/workers': [
     'packages/chaos/queue',

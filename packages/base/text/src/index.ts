@@ -6,8 +6,21 @@ export { isBelow } from './path.js';
 export { type Site, cannotBeRebound, isSameOrigin } from './same-origin.js';
 export { type ShellLine, joinShell, operands, sh } from './shell-line.js';
 export { posixWord, shellWord, singleQuoted } from './shell-word.js';
-export { shortList } from './short-list.js';
+export { choices, shortList } from './short-list.js';
 export { didYouMean, similar } from './similar.js';
+export {
+  type Spelled,
+  isRamp,
+  plainSpelling,
+  quantitiesIn,
+  rangeEnds,
+  readBandwidth,
+  readDuration,
+  readRate,
+  readShare,
+  readSize,
+  readWhole,
+} from './spelling.js';
 export { isPasswordParameter, splitUrl } from './url-parts.js';
 export { URL_PASSWORDS, maskUrlPasswords } from './url-passwords.js';
 export { visible } from './visible.js';

@@ -9,7 +9,6 @@ import {
   type ShareFolders,
   checkoutLine,
   drillShape,
-  readDuration,
   readScenarioFile,
   readShared,
   scenarioOf,
@@ -19,6 +18,7 @@ import {
 } from '@netreel/scenario';
 import { type Sharer, compareVersions, readFolders } from '@netreel/share';
 import { MINUTE, SECOND, type SharedFolder, writeDuration } from '@netreel/sim';
+import { readDuration } from '@netreel/text';
 import { type Scenario, type Step, type Workload, roleOfWritten } from '@netreel/world';
 import { Binds } from './copy/binds.js';
 import { type CellVersions, changedEntriesOf } from './upgrade.js';

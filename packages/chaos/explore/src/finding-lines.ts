@@ -1,7 +1,7 @@
 // A finding as lines that a person reads.
 
 import { stackLines } from '@netreel/lab';
-import { writeLength } from '@netreel/scenario';
+import { writeLength } from '@netreel/network-history';
 import {
   type ScheduleStep,
   type Trial,

@@ -1,7 +1,8 @@
 // Derives the budget of a search from the scenario's file and its runs without faults.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type ScenarioSource, exploreOf, readBudget, scenarioOf, writeLength } from '@netreel/scenario';
+import { writeLength } from '@netreel/network-history';
+import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
 import { type Budget, type Moment, hasFaults, overAtOf } from '@netreel/schedules';
 import { MILLISECOND, MINUTE, SECOND, type SimTime, hasRealImages, writeDuration } from '@netreel/sim';
 import {

@@ -1,6 +1,7 @@
 // Which containers and hosts a search may hit. It spares what judges the run, and what could not come back.
 
-import { type ScenarioSource, didYouMean } from '@netreel/scenario';
+import type { ScenarioSource } from '@netreel/scenario';
+import { didYouMean } from '@netreel/text';
 import type { Resident } from '@netreel/trials';
 import type { CommandStep, Step, TestCommand } from '@netreel/world';
 

@@ -1,6 +1,7 @@
 // Names and contents for the copies of a scenario that searches and drills write.
 
-import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile, partsOfName } from '@netreel/scenario';
+import { partsOfName } from '@netreel/network-history';
+import { UPLOAD_PREFIX, composeElsewhere, importsOf, isCheckFile } from '@netreel/scenario';
 import { shareElsewhere } from '@netreel/share';
 import type { WrittenScenario } from './written.js';
 

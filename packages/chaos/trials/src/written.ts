@@ -2,9 +2,9 @@
 
 import type { Json, LabSpec, QuirkName } from '@netreel/sim';
 import type { Trial, WrittenStep } from '@netreel/schedules';
-import { wrapWords } from '@netreel/text';
+import { readDuration, wrapWords } from '@netreel/text';
 import { Document, isCollection, isSeq, visit } from 'yaml';
-import { hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
+import { type ScenarioText, hostNames } from '@netreel/scenario';
 import { bugsOf } from './cause/variant.js';
 
 type File = { readonly [key: string]: Json };

@@ -1,7 +1,7 @@
 // Forks that are prepared while a page shows a run. Re-execution only goes forward, so a page has two standbys: the
 // near one goes right up to the moment, and the far one stays behind for when the user steps back.
 
-import { readDuration } from '@netreel/scenario';
+import { readDuration } from '@netreel/text';
 import type { CommandResult, ForkProgress, ShownMoment } from './api.js';
 import type { RunSource } from './runs.js';
 import { StandbyProcess } from './standby-process.js';

@@ -1,8 +1,8 @@
 // Time as programs write it: a number is milliseconds, a text has its unit.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
+import { readDuration } from '@netreel/text';
 
 /** A span of virtual time: a number of milliseconds, or a string with a unit, such as `'200us'`, `'1.5s'` or `'2m'`. */
 export type Duration = number | `${number}${'ns' | 'us' | 'ms' | 's' | 'm' | 'h'}`;

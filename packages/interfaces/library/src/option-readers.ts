@@ -1,9 +1,8 @@
 // Reads the options of the functions that stand for commands.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { readSize } from '@netreel/scenario';
 import { ENGINE_CHOICES, type EngineVersion, engineNamed, engineRemark } from '@netreel/sim';
-import { didYouMean, isPlainObject } from '@netreel/text';
+import { didYouMean, isPlainObject, readSize } from '@netreel/text';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 
 /** Checks a value, which JavaScript may give in any type, and returns it as a request has it. */

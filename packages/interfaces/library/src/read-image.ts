@@ -13,9 +13,8 @@ import {
 } from '@netreel/engine';
 import { type Program as RealProgram, executableText } from '@netreel/process';
 import { EXIT, UserError } from '@netreel/errors';
-import { didYouMean } from '@netreel/scenario';
 import type { ImageDescription } from '@netreel/sim';
-import { isPlainObject } from '@netreel/text';
+import { didYouMean, isPlainObject } from '@netreel/text';
 import { nanosecondsOf } from './duration.js';
 import type { CommandWords, Image } from './image.js';
 import { ownProgram } from './own-program.js';

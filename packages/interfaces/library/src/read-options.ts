@@ -1,9 +1,9 @@
 // Reads the options of labs, faults, workloads and measures by the shapes and the readers of scenarios.
 
 import type { UserError } from '@netreel/errors';
+import { type OtherHistories, readHistoryFile } from '@netreel/network-history';
 import {
   type KnownNodes,
-  type OtherHistories,
   ScenarioData,
   UPLOAD_PREFIX,
   fromOptions,
@@ -12,7 +12,6 @@ import {
   isAbsent,
   knownOf,
   knownUnderlay,
-  readHistoryFile,
   readTextFile,
   readUpload,
 } from '@netreel/scenario';

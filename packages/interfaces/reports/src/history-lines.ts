@@ -1,7 +1,7 @@
 // What a search has played of a long replay, as lines that a person reads.
 
 import type { HistorySummary, WorstFigures } from '@netreel/explore';
-import { writeLength } from '@netreel/scenario';
+import { writeLength } from '@netreel/network-history';
 import { SECOND } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { writeQuantity } from '@netreel/views';

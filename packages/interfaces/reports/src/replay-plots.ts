@@ -13,7 +13,7 @@ import {
   unpackSeries,
 } from '@netreel/host';
 import { endOfFault } from '@netreel/lab';
-import { writeDate, writeLength } from '@netreel/scenario';
+import { writeDate, writeLength } from '@netreel/network-history';
 import { type LabSpec, MILLISECOND, SECOND, type SimTime, type StepSeries } from '@netreel/sim';
 import { counted } from '@netreel/text';
 import { downtimeName, pathName } from '@netreel/views';

@@ -3,8 +3,8 @@
 import { engineEvents } from '@netreel/engine/events';
 import { EXIT, UserError } from '@netreel/errors';
 import { serviceNamesOf } from '@netreel/host';
-import { didYouMean } from '@netreel/scenario';
 import { type Commit, type SimTime, formatTime, isRecord } from '@netreel/sim';
+import { didYouMean } from '@netreel/text';
 
 interface RecordedProgram {
   readonly host: string;

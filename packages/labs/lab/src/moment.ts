@@ -1,8 +1,9 @@
 // Moments of virtual time as they are typed.
 
+import { readClockTime } from '@netreel/network-history';
 import { DEFAULT_EPOCH_SECONDS, type LabSpec, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { readClockTime, readDuration } from '@netreel/scenario';
+import { readDuration } from '@netreel/text';
 
 const HALF_DAY_MS = 43_200_000;
 

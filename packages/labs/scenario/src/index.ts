@@ -1,19 +1,18 @@
-export { checked, problemsOf } from './checked.js';
-export { readClockTime } from './date.js';
-export { draw } from './draw.js';
-export { exploreOf, readBudget } from './explore-budget.js';
-export { hostNames } from './expand.js';
+export { checked, problemsOf } from './source/checked.js';
+export { draw } from './source/draw.js';
+export { exploreOf, readBudget } from './search/explore-budget.js';
+export { hostNames } from './source/expand.js';
 export { faultError, rulesOf } from './faults/rules.js';
 export type { FaultError, KnownNodes, KnownUnderlay } from './faults/row.js';
 export { CONTAINER_KINDS, EFFECTS, type EffectName, PATTERNS_FOR_PROGRAMS } from './faults/kinds.js';
 export { faultShape } from './faults/shape.js';
 export type { FaultShape, WrittenFault } from './faults/shape.js';
-export { HOSTS_MAX } from './hosts-max.js';
-export { maskedScenario, scenarioValues } from './masked.js';
-export { isCheckFile, ownCheck, ownModel } from './own-check.js';
-export { withoutRetiredKeys } from './retired-keys.js';
-export { ScenarioData } from './scenario-data.js';
-export { type ScenarioSource, ScenarioText, type Variables, carriedVariables } from './position.js';
+export { HOSTS_MAX } from './lab/hosts-max.js';
+export { maskedScenario, scenarioValues } from './source/masked.js';
+export { isCheckFile, ownCheck, ownModel } from './checks/own-check.js';
+export { withoutRetiredKeys } from './stored/retired-keys.js';
+export { ScenarioData } from './source/scenario-data.js';
+export { type ScenarioSource, ScenarioText, type Variables, carriedVariables } from './source/position.js';
 export {
   knownOf,
   ownChecksOf,
@@ -24,24 +23,28 @@ export {
   scenarioOf,
   uncachedCheckOf,
 } from './read.js';
-export { readStoredScenario, storedEngine, storedSource } from './stored.js';
-export { importsOf } from './check-imports.js';
-export { withImageOptions } from './read-images.js';
+export { readStoredScenario, storedEngine, storedSource } from './stored/stored.js';
+export { importsOf } from './checks/check-imports.js';
+export { withImageOptions } from './lab/read-images.js';
 export { scenarioSchema, schemaText } from './schema.js';
-export { type DateQuestion, type ProjectLayout, type ShareFolders, type WantedFolder, shareShape } from './share.js';
-export { isProgramData, withPrograms } from './programs.js';
-export { didYouMean } from './similar.js';
-export { readBandwidth, readDuration, readSize } from './spelling.js';
+export {
+  type DateQuestion,
+  type ProjectLayout,
+  type ShareFolders,
+  type WantedFolder,
+  shareShape,
+} from './lab/share.js';
+export { isProgramData, withPrograms } from './lab/programs.js';
 export { isFlag, readPort } from './values.js';
 export { UPLOAD_PREFIX, type WrittenFile, readUpload } from './workloads/upload-shape.js';
 export { stormLimitBeside } from './workloads/storm-limit.js';
 export { testCommand } from './workloads/test-workload.js';
 export { mediaTypeOf } from './workloads/media-type.js';
-export { isAbsent, readTextFile } from './text-file.js';
-export { defaultEngine } from './engine-shape.js';
-export { resolveEngines } from './resolve-engines.js';
-export { narrowMtuOf } from './clone-mtus.js';
-export { type ExploreShape, exploreShape } from './explore-shape.js';
+export { isAbsent, readTextFile } from './source/text-file.js';
+export { defaultEngine } from './lab/engine-shape.js';
+export { resolveEngines } from './lab/resolve-engines.js';
+export { narrowMtuOf } from './stored/clone-mtus.js';
+export { type ExploreShape, exploreShape } from './search/explore-shape.js';
 export { composeFiles } from './compose/carry.js';
 export { type Follower, followersOf } from './compose/followers.js';
 export { composeElsewhere, hasUpgradeFrom, projectKeyOf, withUpgradeFrom } from './compose/shape.js';
@@ -58,7 +61,7 @@ export {
   type Impact,
   UPGRADE_FAULT_NAMES,
   drillShape,
-} from './drill-shape.js';
+} from './drill/drill-shape.js';
 export {
   type HarBody,
   type HarEntry,
@@ -74,10 +77,10 @@ export { authorityCertificate, issue } from './certificate/authority.js';
 export { privateCredentials } from './certificate/private.js';
 export { harReaders } from './outside/recorded.js';
 export { swarmSteps } from './swarm/form.js';
-export { isHostName } from './host-shape.js';
+export { isHostName } from './lab/host-shape.js';
 export { flag } from './values.js';
 export type { GroupServer } from './workloads/group-shape.js';
-export type { CellFailure } from './cell-shape.js';
+export type { CellFailure } from './drill/cell-shape.js';
 export { snapshotOf } from './compose/deploy.js';
 export {
   type ChangedFile,
@@ -87,16 +90,15 @@ export {
   checkoutLine,
   versionFolder,
 } from './compose/checkout.js';
-export type { UpgradeSteps } from './upgrade-shape.js';
+export type { UpgradeSteps } from './drill/upgrade-shape.js';
 export { isWithin } from './compose/host-paths.js';
 export { mayNameSecret, namesCredential, namesPassword, namesSecret, namesToken, wordsOf } from './secret-names.js';
-export type { Backup } from './backup-shape.js';
+export type { Backup } from './drill/backup-shape.js';
 export { NOT_FOUND_LOG, PROJECT_COPIES, SCRIPT_LOG, enterProjectLine } from './compose/script-folder.js';
 export { SITE_PATTERNS, knownUnderlay } from './faults/sites.js';
-export { recordName } from './record-name.js';
+export { recordName } from './checks/record-name.js';
 export { readLaterMeasures, readMeasures } from './measure/read.js';
-export { amountOf, valueBetween } from './bisection.js';
-export { isRamp } from './spelling.js';
+export { amountOf, valueBetween } from './search/bisection.js';
 export {
   type Combination,
   type Sweep,
@@ -104,42 +106,26 @@ export {
   hasBoundedMeasure,
   ignoredExperiment,
   sweptValues,
-} from './sweep.js';
-export { evidenceKeys } from './evidence-shape.js';
-export { changeKeys } from './changes-shape.js';
+} from './search/sweep.js';
+export { evidenceKeys } from './clone/evidence-shape.js';
+export { changeKeys } from './clone/changes-shape.js';
 export { hasCommands, writtenTurn } from './workloads/commands-shape.js';
-export { StepReader } from './read-step.js';
-export { mayNameHost } from './step-actions.js';
+export { StepReader } from './steps/read-step.js';
+export { mayNameHost } from './steps/step-actions.js';
 export { faultStepOf } from './faults/step.js';
 export { fromOptions } from './options.js';
 export { measuresShape } from './measure/shape.js';
-export { readAvailability } from './read-check.js';
+export { readAvailability } from './checks/read-check.js';
 export { scenarioShape } from './shape.js';
-export { withOptionalFaults } from './migration.js';
-export { scheduleStepOf } from './schedule-step.js';
+export { withOptionalFaults } from './stored/migration.js';
+export { scheduleStepOf } from './steps/schedule-step.js';
 export { caveatsOfReplay } from './faults/replay.js';
-export { UnknownFormat } from './history/readers/refusals.js';
-export { describeHistory, writeDate, writeLength } from './history/describe.js';
-export {
-  type OtherHistories,
-  historiesOf,
-  historyLookup,
-  includeHistory,
-  isInline,
-  readHistoryFile,
-  readHistoryText,
-} from './history/read.js';
-export { carriedText } from './history/carried.js';
-export { rechosen } from './rechosen.js';
+export { historiesOf, historyLookup, includeHistory, isInline } from './history/lookup.js';
+export { rechosen } from './stored/rechosen.js';
 export { kindOfEnd } from './faults/ends.js';
 export { excerptFault, withoutLeftOut } from './history/excerpt.js';
-export { windowOf } from './history/window.js';
-export { VALUES, type Values, historyName, partsOfName } from './history/values.js';
-export { packetsOf } from './history/readers/capture/file.js';
-export { DowntimeLog } from './history/readers/downtime-log.js';
-export { TableError } from './links/table.js';
 export { scriptStepIn, writtenCrash } from './workloads/script-shape.js';
 export { type ReadListener, readListeners } from './read-listeners.js';
 export { hasSources } from './swarm/load-stack.js';
-export { defaultPlaceOf } from './share.js';
+export { defaultPlaceOf } from './lab/share.js';
 export { readIncluded } from './read.js';

@@ -6,7 +6,7 @@ import { faultShape } from './faults/shape.js';
 import { operationShape } from './workloads/operation-shape.js';
 import { requestsShape } from './workloads/request-shape.js';
 import { alwaysShape, happeningShape, scenarioShape, stepOptions } from './shape.js';
-import { STEP_ACTIONS } from './step-actions.js';
+import { STEP_ACTIONS } from './steps/step-actions.js';
 import { visitShape, workloadShape } from './workloads/shape.js';
 
 type JsonSchema = Record<string, unknown>;

@@ -1,26 +1,26 @@
 // What a scenario file may say. One description: it checks, it gives the types, its messages are what the user reads.
 
+import { readDate } from '@netreel/network-history';
 import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
 import { HISTORY_CHECKS, LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
-import { diskShape, serviceTimesShape } from './capacity-shape.js';
+import { diskShape, serviceTimesShape } from './lab/capacity-shape.js';
 import { composeShape, stackShape } from './compose/shape.js';
-import { daemonShape } from './daemon-shape.js';
-import { readDate } from './date.js';
-import { drillShape } from './drill-shape.js';
-import { engineShape } from './engine-shape.js';
-import { exploreShape } from './explore-shape.js';
-import { recordName } from './record-name.js';
-import { cloneShape, coresShape, hostsShape, underlayShape } from './host-shape.js';
-import { gossipShape } from './gossip.js';
+import { daemonShape } from './lab/daemon-shape.js';
+import { drillShape } from './drill/drill-shape.js';
+import { engineShape } from './lab/engine-shape.js';
+import { exploreShape } from './search/explore-shape.js';
+import { recordName } from './checks/record-name.js';
+import { cloneShape, coresShape, hostsShape, underlayShape } from './lab/host-shape.js';
+import { gossipShape } from './lab/gossip.js';
 import { duration, flag, names, oneOf, port, text, textMatch, whole, word } from './values.js';
-import { imagesShape } from './image-shape.js';
-import { settingKeys } from './lab-settings.js';
+import { imagesShape } from './lab/image-shape.js';
+import { settingKeys } from './lab/lab-settings.js';
 import { measuresShape } from './measure/shape.js';
 import { outsideShape } from './outside/shape.js';
-import { programsShape } from './programs.js';
-import { digestShape, ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
+import { programsShape } from './lab/programs.js';
+import { digestShape, ignoreShape, ownerShape, shareShape, sharedShape } from './lab/share.js';
 import { sharedStorageShape, swarmShape } from './swarm/shape.js';
 import { availabilityShape } from './workloads/shape.js';
 

@@ -2,10 +2,17 @@
 // what `spelling.ts` reads. A text may be written as a number: `title: 3.10`.
 
 import { javascriptExpression } from '@netreel/patterns';
+import {
+  type Spelled,
+  plainSpelling,
+  readBandwidth,
+  readDuration,
+  readShare,
+  readSize,
+  readWhole,
+  similar,
+} from '@netreel/text';
 import { z } from 'zod';
-import { type Spelled, plainSpelling, readBandwidth, readDuration, readShare, readSize,
-  readWhole } from './spelling.js';
-import { similar } from './similar.js';
 
 const numberOrText = z.string().or(z.number());
 

@@ -1,8 +1,8 @@
 // Reads a workload with operations that no scenario holds.
 
-import { StepReader } from '../src/read-step.js';
+import { StepReader } from '../src/steps/read-step.js';
 import { knownOf } from '../src/read.js';
-import { ScenarioData } from '../src/scenario-data.js';
+import { ScenarioData } from '../src/source/scenario-data.js';
 
 export function readCheckedWorkload(keys: object) {
   const reader = new StepReader(new ScenarioData({}), knownOf(['host1']));

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { EXIT } from '@netreel/errors';
-import { type OtherHistories, TableError, readHistoryText } from '@netreel/scenario';
+import { type OtherHistories, TableError, readHistoryText } from '@netreel/network-history';
 
 const RUN_NAME = /^\w[\w-]*$/;
 

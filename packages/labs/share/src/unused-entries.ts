@@ -3,8 +3,8 @@
 
 import { isRealByVersion } from '@netreel/engine';
 import { keptBundle, keptBytes, listingOf } from '@netreel/protocol';
-import { didYouMean } from '@netreel/scenario';
 import { hasRealImages } from '@netreel/sim';
+import { didYouMean } from '@netreel/text';
 import type { Scenario } from '@netreel/world';
 import { filesOf } from './secrets.js';
 

@@ -2,7 +2,8 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
-import { DRILL_PROPERTIES, didYouMean } from '@netreel/scenario';
+import { DRILL_PROPERTIES } from '@netreel/scenario';
+import { didYouMean } from '@netreel/text';
 import { containersOfMembers, groupIn } from '../facts/groups.js';
 import { containersOf } from '../facts/services.js';
 import { serviceOfRow, servicesOf } from '../facts/subject.js';

@@ -2,7 +2,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import type { ContainerState } from '@netreel/observe';
-import { didYouMean } from '@netreel/scenario';
+import { didYouMean } from '@netreel/text';
 import { type Control, hasFinished, runningOf } from '../facts/control.js';
 import type { DrillFaultName } from '../facts/drill-plan.js';
 import type { RunFacts } from '../facts/facts.js';

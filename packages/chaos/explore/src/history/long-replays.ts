@@ -1,24 +1,21 @@
 // Takes the replays that outlast a scenario's work out of it, so that a search can play windows of them instead.
 
 import type { NetworkHistory } from '@netreel/host';
+import { type Values, historyName, partsOfName, windowOf } from '@netreel/network-history';
 import {
   type ScenarioText,
-  type Values,
   excerptFault,
   exploreOf,
   historiesOf,
-  historyName,
   hostNames,
   isInline,
   knownOf,
   knownUnderlay,
-  partsOfName,
-  readDuration,
-  windowOf,
   withoutLeftOut,
 } from '@netreel/scenario';
 import type { WrittenFault, WrittenStep } from '@netreel/schedules';
 import { type Json, NEVER, type SimTime } from '@netreel/sim';
+import { readDuration } from '@netreel/text';
 import type { CaveatGroup } from '@netreel/views';
 import type { Scenario, Step } from '@netreel/world';
 

@@ -1,7 +1,8 @@
 // The windows that a search plays of its long replays: their order, their phases in the work, and their steps.
 
 import { type HistoryPath, type TimeSpan, outagesOf } from '@netreel/host';
-import { scheduleStepOf, windowOf, writeDate, writeLength } from '@netreel/scenario';
+import { windowOf, writeDate, writeLength } from '@netreel/network-history';
+import { scheduleStepOf } from '@netreel/scenario';
 import { type FaultStep, type ScheduleStep, isFault } from '@netreel/schedules';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import { Episodes } from './episodes.js';

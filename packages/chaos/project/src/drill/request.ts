@@ -13,17 +13,17 @@ import {
   ScenarioText,
   type Variables,
   composeFileIn,
-  didYouMean,
   drillShape,
   exploreShape,
-  projectKeyOf,
   ignoredExperiment,
+  projectKeyOf,
   readScenarioFile,
   scenarioOf,
   summariseProject,
 } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
+import { didYouMean } from '@netreel/text';
 import { WrittenScenario, slugOf } from '@netreel/trials';
 import type { Scenario } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';

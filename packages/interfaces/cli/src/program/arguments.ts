@@ -3,7 +3,8 @@
 import { DEFAULT_ENGINE, MILLISECOND, SECOND, type EngineVersion, engineNamed, engineRemark,
   ENGINE_CHOICES } from '@netreel/sim';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { HOSTS_MAX, readDuration, readSize } from '@netreel/scenario';
+import { HOSTS_MAX } from '@netreel/scenario';
+import { readDuration, readSize } from '@netreel/text';
 
 export const seed = (text: string): number => {
   if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('expected a whole number');

@@ -1,6 +1,6 @@
 // Places the values of a swept variable on an axis.
 
-import { readBandwidth, readDuration, readSize } from '@netreel/scenario';
+import { readBandwidth, readDuration, readSize } from '@netreel/text';
 import type { Axis } from '../plot/plot.js';
 
 export interface SweptAxis {

@@ -1,8 +1,8 @@
 // The steps that build a cluster. Containers are created and started in their real order, because ephemeral
 // ports and the order of `docker ps` follow from it.
 
-import { readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
+import { readDuration } from '@netreel/text';
 import {
   type Cluster,
   type Container,

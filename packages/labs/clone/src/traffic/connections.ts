@@ -1,7 +1,7 @@
 // The TCP connections in a capture, also inside VXLAN. Only headers are needed, so a short snapshot length will do.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { packetsOf } from '@netreel/scenario';
+import { packetsOf } from '@netreel/network-history';
 import {
   ETHERNET,
   ETHERTYPE,

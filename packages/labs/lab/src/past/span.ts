@@ -1,9 +1,9 @@
 // Whether a run has what is asked of it: a span that goes forward, a moment that it reached, any history at all.
 
 import type { Journal } from '@netreel/runtime';
-import { readDuration } from '@netreel/scenario';
 import { type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
+import { readDuration } from '@netreel/text';
 import { netreelLine, runWords } from '../invocation.js';
 import { momentOf } from '../moment.js';
 import type { Outcome } from '../outcome.js';

@@ -14,8 +14,8 @@ import {
   traceRequest,
   withServerAddress,
 } from '@netreel/reach';
-import { didYouMean } from '@netreel/scenario';
 import { type Evidence, NEVER, type SimTime, formatTime } from '@netreel/sim';
+import { didYouMean } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import { cloneBuiltAt } from '../past/clone-start.js';
 import { RunIndex } from '../past/index/run-index.js';

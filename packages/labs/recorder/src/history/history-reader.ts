@@ -7,7 +7,7 @@
 import { statSync } from 'node:fs';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { type Paths, withJournal, withRun } from '@netreel/lab';
-import { TableError, carriedText } from '@netreel/scenario';
+import { TableError, carriedText } from '@netreel/network-history';
 import { recordingHistory } from './recording.js';
 import { runHistory } from './run.js';
 

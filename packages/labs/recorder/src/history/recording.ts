@@ -1,7 +1,7 @@
 // A recorder's folder as a history.
 
 import type { Downtime, NetworkHistory } from '@netreel/host';
-import { DowntimeLog, TableError } from '@netreel/scenario';
+import { DowntimeLog, TableError } from '@netreel/network-history';
 import { MILLISECOND } from '@netreel/sim';
 import { readPathSamples } from '../record/paths/read-paths.js';
 import { type Presence, readPresence } from '../record/presence.js';

@@ -12,7 +12,7 @@ import {
   isOnPath,
   valueAt,
 } from '@netreel/host';
-import { TableError } from '@netreel/scenario';
+import { TableError } from '@netreel/network-history';
 import { type LabSpec, type LinkSpec, MILLISECOND, Underlay, isClusterHost, isMeshLink, isSwitch } from '@netreel/sim';
 import { type Stage, linkStage, ruleStage } from './run-stages.js';
 import { SeriesBuilder } from './series.js';

@@ -10,7 +10,7 @@ import {
   ruleOf,
 } from '@netreel/host';
 import { isOutcome, isWorkloadInput, manifestOf, recordsInOrder, type withRun } from '@netreel/lab';
-import { DowntimeLog, TableError, windowOf, writeLength } from '@netreel/scenario';
+import { DowntimeLog, TableError, windowOf, writeLength } from '@netreel/network-history';
 import { type HistoryRecord, type LabSpec, isClusterHost, isRecordIn } from '@netreel/sim';
 import { CONTAINERS_NOTE } from './container-gaps.js';
 import { RunContainers } from './run-containers.js';

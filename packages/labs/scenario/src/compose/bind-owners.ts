@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import type { LabSpec } from '@netreel/sim';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { isWithin } from './host-paths.js';
 import { projectKeyOf } from './shape.js';
 import { type Snapshot, selectionOf } from './snapshot.js';

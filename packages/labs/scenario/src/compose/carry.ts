@@ -3,11 +3,11 @@
 import { dirname } from 'node:path';
 import { imageOf } from '@netreel/compose';
 import { fullReference, isChosenReal } from '@netreel/engine';
-import { labImagesOf } from '../lab-images.js';
-import type { ScenarioSource } from '../position.js';
-import { ScenarioData } from '../scenario-data.js';
+import { labImagesOf } from '../lab/lab-images.js';
+import type { ScenarioSource } from '../source/position.js';
+import { ScenarioData } from '../source/scenario-data.js';
 import { type ScenarioShape, scenarioShape } from '../shape.js';
-import type { ProjectLayout, WantedFolder } from '../share.js';
+import type { ProjectLayout, WantedFolder } from '../lab/share.js';
 import { versionFolder } from './checkout.js';
 import { snapshotOf } from './deploy.js';
 import type { UsedPath } from './host-paths.js';

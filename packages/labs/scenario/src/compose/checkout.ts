@@ -3,7 +3,7 @@
 
 import { posix } from 'node:path';
 import type { SharedFolder } from '@netreel/sim';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { commandWord } from '../swarm/form.js';
 
 export type VersionName = 'old' | 'new';

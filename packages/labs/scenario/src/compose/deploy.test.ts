@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Scenario } from '@netreel/world';
 import { readScenario, readScenarioFile } from '../read.js';
-import type { WantedFolder } from '../share.js';
+import type { WantedFolder } from '../lab/share.js';
 import { composeElsewhere } from './shape.js';
 
 const top = mkdtempSync(join(tmpdir(), 'netreel-compose-'));

@@ -4,7 +4,7 @@ import { type ComposeProject, containerNameOf, isJob, startOrder, writtenProject
 import { UserError } from '@netreel/errors';
 import { type LabImages, type LabSpec, MINUTE, writeDuration } from '@netreel/sim';
 import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { ScenarioShape } from '../shape.js';
 import { bindOwnersOf } from './bind-owners.js';
 import { changedFilesOf, checkoutFiles, checkoutLine } from './checkout.js';

@@ -4,7 +4,7 @@
 import { basename, join, relative, resolve } from 'node:path';
 import { type ComposeProject, type ProjectFiles, mapNamed } from '@netreel/compose';
 import { EXIT, UserError } from '@netreel/errors';
-import type { ProjectLayout } from '../share.js';
+import type { ProjectLayout } from '../lab/share.js';
 import type { ChangedFile } from './checkout.js';
 import { isWithin } from './host-paths.js';
 import type { UpgradeFrom } from './shape.js';

@@ -2,7 +2,7 @@
 
 import { isJob, replicasOf } from '@netreel/compose';
 import { EXIT, UserError } from '@netreel/errors';
-import { choices, didYouMean } from '../similar.js';
+import { choices, didYouMean } from '@netreel/text';
 import type { Snapshot } from './snapshot.js';
 import { type Tie, tiesOf } from './ties.js';
 

@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { NOT_FOUND_LOG_VARIABLE, SCRIPT_LOG_VARIABLE } from '@netreel/sim';
 import { shellWord } from '@netreel/text';
 import type { ScenarioShape } from '../shape.js';
-import type { WantedFolder } from '../share.js';
+import type { WantedFolder } from '../lab/share.js';
 import type { VersionName } from './checkout.js';
 import { isWithin } from './host-paths.js';
 import type { Snapshot } from './snapshot.js';

@@ -3,8 +3,8 @@
 import { dirname, relative, resolve } from 'node:path';
 import { type Json, MINUTE } from '@netreel/sim';
 import { z } from 'zod';
-import { backupShape } from '../backup-shape.js';
-import { dataShape, ownerShape } from '../share.js';
+import { backupShape } from '../drill/backup-shape.js';
+import { dataShape, ownerShape } from '../lab/share.js';
 import { duration, text, word } from '../values.js';
 
 const words = word.transform((one) => [one]).or(z.array(word).min(1));

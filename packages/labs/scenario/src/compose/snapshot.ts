@@ -18,9 +18,9 @@ import {
   withOverride,
 } from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
-import { checked } from '../checked.js';
-import type { ScenarioSource } from '../position.js';
-import type { ProjectLayout } from '../share.js';
+import { checked } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
+import type { ProjectLayout } from '../lab/share.js';
 import { STACK_FILES, loadStack, stackFilesOf } from '../swarm/load-stack.js';
 import { HostPaths, type UsedPath } from './host-paths.js';
 import type { OldVersion } from './old-version.js';

@@ -13,9 +13,9 @@ import {
   startOrder,
 } from '@netreel/compose';
 import { UserError } from '@netreel/errors';
-import { hostNames } from '../expand.js';
-import { ScenarioData } from '../scenario-data.js';
-import type { ProjectLayout } from '../share.js';
+import { hostNames } from '../source/expand.js';
+import { ScenarioData } from '../source/scenario-data.js';
+import type { ProjectLayout } from '../lab/share.js';
 import { isStackJob } from '../swarm/load-stack.js';
 import { type Wishes, place, separableUnits } from './placement.js';
 import { type Selection, type Snapshot, readProject, selectionOf } from './snapshot.js';

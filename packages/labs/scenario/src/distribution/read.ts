@@ -1,8 +1,8 @@
 // Turns a written distribution into the parameters by which it is drawn.
 
 import { type TimeDistribution, naturalLog, squareRoot } from '@netreel/sim';
-import type { Path } from '../checked.js';
-import type { ScenarioSource } from '../position.js';
+import type { Path } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
 import { readSamples } from './samples.js';
 import type { WrittenDistribution } from './shape.js';
 

@@ -1,9 +1,9 @@
 // Measured times: a list, a file with one in each line, or a column of a table.
 
-import type { Path } from '../checked.js';
-import { Table, TableError } from '../links/table.js';
-import type { ScenarioSource } from '../position.js';
-import { plainSpelling, readDuration } from '../spelling.js';
+import { Table, TableError } from '@netreel/network-history';
+import { plainSpelling, readDuration } from '@netreel/text';
+import type { Path } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { WrittenDistribution } from './shape.js';
 
 const NEEDS_COLUMN = 'this line may have several values; name the heading of the times by column';

@@ -1,12 +1,12 @@
 import { isAboutTraffic } from '@netreel/host';
+import { readHistoryText } from '@netreel/network-history';
 import { drawSchedule, writtenSchedule } from '@netreel/schedules';
 import { parse } from 'yaml';
-import { readBudget } from '../explore-budget.js';
+import { readBudget } from '../search/explore-budget.js';
 import { FAULT_PATTERNS, FAULT_TABLE } from './kinds.js';
 import { faultError, rulesOf } from './rules.js';
 import { faultShape } from './shape.js';
-import { readHistoryText } from '../history/read.js';
-import { ScenarioText } from '../position.js';
+import { ScenarioText } from '../source/position.js';
 import { knownOf } from '../read.js';
 
 const home = { name: 'home', hosts: ['host1'], hasNat: true, isGuarded: true };

@@ -1,9 +1,9 @@
 // `GROUP:leader` in place of a container or a host: whichever member of a workload's group leads when the fault begins.
 
 import type { TargetGroup, WrittenFault } from '@netreel/schedules';
+import { choices } from '@netreel/text';
 import { groupOfLeader, leaderName } from '@netreel/world';
 import type { FaultError, KnownNodes, ProgramPatternRow } from './row.js';
-import { choices } from '../similar.js';
 
 /** The leaders that a parsed fault names, each with its key. */
 export function leadersIn(fault: object): { readonly key: string; readonly group: string }[] {

@@ -8,13 +8,10 @@ import {
   outagesOf,
   packSeries,
 } from '@netreel/host';
+import { TableError, VALUES, type Values, windowOf, writeLength } from '@netreel/network-history';
 import { z } from 'zod';
-import { writeLength } from '../history/describe.js';
 import { LEFT_OUT, type NameOptions, type PlacedHistory, placed } from '../history/names.js';
-import { isInline } from '../history/read.js';
-import { type Values, valuesShape } from '../history/values.js';
-import { windowOf } from '../history/window.js';
-import { TableError } from '../links/table.js';
+import { isInline } from '../history/lookup.js';
 import { word } from '../values.js';
 import { returnsOf } from './ends.js';
 import { QUEUE_LENGTH, QUEUE_PARAMETER, faultDuration } from './keys.js';
@@ -47,7 +44,7 @@ export const REPLAY_FAULT = row({
         `With replay: the lab's hosts, sites or containers by the history's names; ${LEFT_OUT} leaves one out, `
           + 'and the key others stands for all further names',
       ),
-    values: valuesShape.describe('With replay: what the series or columns without a telling name measure'),
+    values: z.enum(VALUES).describe('With replay: what the series or columns without a telling name measure'),
     queue: QUEUE_PARAMETER,
   },
   problem: (file, options, known) => {
@@ -64,7 +61,7 @@ export const REPLAY_FAULT = row({
 
 /** For a caller that has no report of its run. The fault has been read. */
 export const caveatsOfReplay = (file: string, values: unknown, known: KnownNodes): string[] =>
-  known.historyOf!(file, valuesShape.optional().parse(values)).caveats.map(
+  known.historyOf!(file, z.enum(VALUES).optional().parse(values)).caveats.map(
     (caveat) => `${isInline(file) ? 'the history' : file} ${caveat}`,
   );
 

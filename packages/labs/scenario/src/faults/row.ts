@@ -5,7 +5,7 @@ import type { Cidr } from '@netreel/wire';
 import type { FaultPattern, FaultTraits, KnownSite, ProgramPattern } from '@netreel/schedules';
 import type { Group } from '@netreel/world';
 import type { z } from 'zod';
-import type { HistoryLookup } from '../history/read.js';
+import type { HistoryLookup } from '../history/lookup.js';
 import type { FaultOptions, FaultParameter, FaultSelector } from './keys.js';
 
 /** What one rule of a kind adds to the selectors of its fault. `id` defaults to the kind's name. */

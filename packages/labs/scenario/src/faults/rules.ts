@@ -2,6 +2,7 @@
 
 import { type FaultRule, type InsideMatch, type TrafficMatch, isAboutTraffic } from '@netreel/host';
 import { NEVER } from '@netreel/sim';
+import { choices } from '@netreel/text';
 import { groupOfLeader } from '@netreel/world';
 import { ALL, atEnds, expanded, hostsOfSite, kindOfEnd, returnsOf } from './ends.js';
 import { FAULT_SELECTORS, type FaultSelector } from './keys.js';
@@ -10,8 +11,7 @@ import { leaderError } from './leader.js';
 import type { FaultError, FaultKindRow, FaultScope, KnownNodes, PartialRule } from './row.js';
 import type { FaultShape } from './shape.js';
 import { ALWAYS_PPM } from './traffic.js';
-import { recordName } from '../record-name.js';
-import { choices } from '../similar.js';
+import { recordName } from '../checks/record-name.js';
 
 const kindsIn = (fault: FaultShape): EffectName[] => EFFECTS.filter((kind) => fault[kind] !== undefined);
 

@@ -2,13 +2,13 @@
 
 import type { FaultPattern, KnownSite } from '@netreel/schedules';
 import { type LabSpec, isClusterHost, isGuardedSite, siteAt } from '@netreel/sim';
+import { choices } from '@netreel/text';
 import { formatIpv4, inSubnet } from '@netreel/wire';
 import { z } from 'zod';
-import { bareAddress } from '../address-shape.js';
+import { bareAddress } from '../lab/address-shape.js';
 import { type KnownNodes, type KnownUnderlay, row } from './row.js';
 import { neighboursOfSwitches } from '../links/switches.js';
-import { choices } from '../similar.js';
-import { routerAddresses } from '../sites.js';
+import { routerAddresses } from '../lab/sites.js';
 import { names } from '../values.js';
 
 export function knownUnderlay(

@@ -4,8 +4,8 @@ import { isUtf8 } from 'node:buffer';
 import { EXIT, UserError } from '@netreel/errors';
 import { z } from 'zod';
 import { multipartBody } from '@netreel/load';
-import { problemsOf } from '../checked.js';
-import { readTextFile } from '../text-file.js';
+import { problemsOf } from '../source/checked.js';
+import { readTextFile } from '../source/text-file.js';
 import { Attachments } from './attachments.js';
 import type { HarBody, HarEntry, HarHeader, HarResponse } from './entry.js';
 

@@ -1,11 +1,11 @@
 // A part of a replay as a fault that needs no file.
 
 import { type HistoryPath, type NetworkHistory, countBelow, historyTable, stepsOf } from '@netreel/host';
+import { carriedText } from '@netreel/network-history';
 import type { WrittenFault } from '@netreel/schedules';
 import { MILLISECOND, type StepSeries } from '@netreel/sim';
 import { kindOfEnd } from '../faults/ends.js';
 import type { KnownNodes } from '../faults/row.js';
-import { carriedText } from './carried.js';
 import { LEFT_OUT, type NameOptions, OTHERS, idleEnd, namesIn } from './names.js';
 
 /** A longer table is slow to read, for people and for each run. */

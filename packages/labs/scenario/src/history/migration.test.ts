@@ -1,6 +1,5 @@
-import { traceOf } from '../links/trace.js';
+import { readHistoryText, traceOf } from '@netreel/network-history';
 import { readScenario } from '../read.js';
-import { readHistoryText } from './read.js';
 
 const interval = (more = {}) => ({ sum: { seconds: 1, bits_per_second: 1448e3, sender: false }, ...more });
 const stream = (...events) => events.map(([event, data]) => JSON.stringify({ event, data })).join('\n');

@@ -1,9 +1,9 @@
 // Maps the names in a history onto those of a lab.
 
 import type { Downtime, HistoryPath, NetworkHistory } from '@netreel/host';
+import { choices, didYouMean } from '@netreel/text';
 import { kindOfEnd } from '../faults/ends.js';
 import type { FaultError, KnownNodes } from '../faults/row.js';
-import { choices, didYouMean } from '../similar.js';
 
 /** As a value of `map`: the name is left out. */
 export const LEFT_OUT = 'none';

@@ -1,10 +1,10 @@
 // Finds the files and the ends that the keys of `underlay` name, and reports a mistake at its key.
 
+import { TableError } from '@netreel/network-history';
 import type { LinkEnd } from '@netreel/sim';
-import type { Path } from '../checked.js';
-import type { ScenarioSource } from '../position.js';
-import { choices, didYouMean } from '../similar.js';
-import { TableError } from './table.js';
+import { choices, didYouMean } from '@netreel/text';
+import type { Path } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
 
 export function endNamed(
   source: ScenarioSource,

@@ -1,7 +1,6 @@
-import { readHistoryText } from '../history/read.js';
+import { readHistoryText, traceOf } from '@netreel/network-history';
 import { readScenario } from '../read.js';
 import { readRoundTrips } from './round-trips.js';
-import { traceOf } from './trace.js';
 
 const readTrace = (text) => traceOf(readHistoryText(text));
 

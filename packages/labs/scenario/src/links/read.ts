@@ -1,5 +1,6 @@
 // `underlay.round-trips` and `underlay.links` as the latencies of pairs of hosts, and the links between them.
 
+import { type Trace, migratedTrace, traceOf } from '@netreel/network-history';
 import {
   LINK_QUEUE_PACKETS,
   type LinkEnd,
@@ -13,11 +14,10 @@ import {
   namesAt,
 } from '@netreel/sim';
 import { ETHERNET } from '@netreel/wire';
-import { type Path, withoutUndefined } from '../checked.js';
-import { migratedTrace } from '../history/migration.js';
-import { lookupIn } from '../history/read.js';
-import { Mistakes } from '../mistakes.js';
-import type { ScenarioSource } from '../position.js';
+import { type Path, withoutUndefined } from '../source/checked.js';
+import { lookupIn } from '../history/lookup.js';
+import { Mistakes } from '../source/mistakes.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { ScenarioShape } from '../shape.js';
 import { endNamed, readUnderlayFile, withinFile } from './lookup.js';
 import { repeatedLinkCaveats } from './repeated.js';
@@ -25,7 +25,6 @@ import { readRoundTrips } from './round-trips.js';
 import { type LinkShape, SWITCHED_DIRECTIONS_MAX, namesOf } from './shape.js';
 import { problemAmongSwitches, readSwitches } from './switches.js';
 import { TOPOLOGY_PATH, type Topology, expandTopology } from './topology/expand.js';
-import { type Trace, traceOf } from './trace.js';
 
 const PAIRS_MAX = 100_000;
 const DIRECTIONS_MAX = 2_000;

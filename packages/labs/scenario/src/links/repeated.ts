@@ -1,6 +1,6 @@
 // Finds entries of `underlay.links` that read like parallel links, and are one.
 
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { type LinkShape, directionsOf, namesOf } from './shape.js';
 
 /** An entry that changes only some keys of an earlier one, or one of its directions, is meant to override it. */

@@ -1,8 +1,7 @@
 // Round trips between regions, as a matrix or as rows of from, to and rtt. Regions that the lab lacks are left out.
 
-import { choices } from '../similar.js';
-import { readDuration } from '../spelling.js';
-import { type Row, Table, TableError, headingOf } from './table.js';
+import { type Row, Table, TableError, headingOf } from '@netreel/network-history';
+import { choices, readDuration } from '@netreel/text';
 
 export interface OneWayDelay {
   readonly from: string;

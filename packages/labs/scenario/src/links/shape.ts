@@ -1,9 +1,9 @@
 // The keys of an entry of `underlay.links`, and those of `underlay.topology`.
 
+import { VALUES } from '@netreel/network-history';
 import type { LinkQueue, QueueLength } from '@netreel/sim';
+import { plainSpelling, readSize, readWhole } from '@netreel/text';
 import { z } from 'zod';
-import { valuesShape } from '../history/values.js';
-import { plainSpelling, readSize, readWhole } from '../spelling.js';
 import { bandwidth, duration, flag, share, text, word } from '../values.js';
 
 export const SWITCHES_MAX = 1_000;
@@ -82,7 +82,10 @@ export const linkShape = z
       .describe(
         'A recorded history of one path, as the fault replay takes it. It begins with the first workload, and repeats',
       ),
-    'values': valuesShape.optional().describe('With trace: what the series or columns without a telling name measure'),
+    'values': z
+      .enum(VALUES)
+      .optional()
+      .describe('With trace: what the series or columns without a telling name measure'),
     'optional': flag.optional().describe('With trace: its outages may miss all work, and the run still passes'),
   })
   .refine(({ trace, optional }) => trace !== undefined || optional === undefined, 'optional needs a trace')

@@ -11,8 +11,8 @@ import {
   isSwitch,
   namesAt,
 } from '@netreel/sim';
-import { isHostName } from '../host-shape.js';
-import type { ScenarioSource } from '../position.js';
+import { isHostName } from '../lab/host-shape.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { ScenarioShape } from '../shape.js';
 import type { Topology } from './topology/expand.js';
 

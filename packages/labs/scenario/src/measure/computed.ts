@@ -1,8 +1,8 @@
 // The row of the measures that are computed from others. It joins the table of sources.ts.
 
+import { plainSpelling } from '@netreel/text';
 import { FORMULA_NAMES, computedUnit, readQuantity } from '@netreel/views';
 import { z } from 'zod';
-import { plainSpelling } from '../spelling.js';
 import { word } from '../values.js';
 import { figureOrStatisticOf, row } from './source-row.js';
 

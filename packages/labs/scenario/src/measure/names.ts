@@ -1,10 +1,10 @@
 // Looks up the workloads, steps, phases, faults and other measures that a measure names.
 
 import type { UserError } from '@netreel/errors';
+import { choices, didYouMean } from '@netreel/text';
 import type { SourceOf } from '@netreel/views';
 import type { Marker, Measure, Scenario, Step, StepChoice } from '@netreel/world';
-import type { Path } from '../checked.js';
-import { choices, didYouMean } from '../similar.js';
+import type { Path } from '../source/checked.js';
 import type { MeasureShape } from './shape.js';
 
 export type MeasuredScenario = Pick<Scenario, 'lab' | 'steps' | 'meanwhile'>;

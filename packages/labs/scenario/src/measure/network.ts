@@ -1,10 +1,10 @@
 // The rows of the sources that measure links, interfaces and TCP connections. They join the table of sources.ts.
 
 import type { TrafficPlace } from '@netreel/host';
+import { choices, didYouMean } from '@netreel/text';
 import { METERS } from '@netreel/views';
 import { z } from 'zod';
 import { knownUnderlay } from '../faults/sites.js';
-import { choices, didYouMean } from '../similar.js';
 import { oneOf, whole, word } from '../values.js';
 import type { MeasureNames } from './names.js';
 import { figureOf, row } from './source-row.js';

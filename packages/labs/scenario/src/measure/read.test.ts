@@ -1,6 +1,6 @@
-import { ScenarioText } from '../position.js';
+import { ScenarioText } from '../source/position.js';
 import { readScenario } from '../read.js';
-import { combinationsOf } from '../sweep.js';
+import { combinationsOf } from '../search/sweep.js';
 
 const STEPS = `hosts: 1
 steps:

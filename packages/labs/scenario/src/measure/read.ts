@@ -1,11 +1,11 @@
 // Reads the key `measure`.
 
+import { plainSpelling } from '@netreel/text';
 import { namesMeasured, readQuantity } from '@netreel/views';
 import type { Measure, Quantity, Scenario } from '@netreel/world';
-import { type Path, checked, withoutUndefined } from '../checked.js';
-import type { ScenarioSource } from '../position.js';
-import { plainSpelling } from '../spelling.js';
-import { SourceFile, placeOf, plain, wrongAt } from '../written.js';
+import { type Path, checked, withoutUndefined } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
+import { SourceFile, placeOf, plain, wrongAt } from '../source/written.js';
 import { MeasureNames, type MeasuredScenario } from './names.js';
 import { type MeasureShape, measuresShape } from './shape.js';
 import type { ReadSource } from './source-row.js';

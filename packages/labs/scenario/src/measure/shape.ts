@@ -1,8 +1,8 @@
 // What the key `measure` may say.
 
+import { readShare, readWhole } from '@netreel/text';
 import { METERS } from '@netreel/views';
 import { z } from 'zod';
-import { readShare, readWhole } from '../spelling.js';
 import { duration, names, textMatch, word } from '../values.js';
 import { SOURCES } from './sources.js';
 

@@ -1,8 +1,8 @@
 // What a row of the table of sources consists of.
 
+import { didYouMean } from '@netreel/text';
 import { STATISTIC_NAMES, type SourceOf, statisticNamed } from '@netreel/views';
 import type { z } from 'zod';
-import { didYouMean } from '../similar.js';
 import { duration } from '../values.js';
 import type { MeasureNames } from './names.js';
 

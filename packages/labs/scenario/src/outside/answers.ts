@@ -1,8 +1,8 @@
 // The written answers of an outside service.
 
 import type { OutsideAnswer, RequestPattern } from '@netreel/sim';
-import type { Path } from '../checked.js';
-import type { ScenarioSource } from '../position.js';
+import type { Path } from '../source/checked.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { AnswerShape } from './shape.js';
 
 const REQUEST = /^(?:(\*|[a-z]+)\s+)?(\/[^\s#]*|\*)$/i;

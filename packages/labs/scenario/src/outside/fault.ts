@@ -1,9 +1,9 @@
 // The fault kind `outside`. Its row joins the table of faults/kinds.ts.
 
+import { choices } from '@netreel/text';
 import { z } from 'zod';
 import { SLOW_ANSWER_NS } from '../faults/programs.js';
 import { row } from '../faults/row.js';
-import { choices } from '../similar.js';
 import { oneOf, whole } from '../values.js';
 
 export const OUTSIDE_FAULT = row({

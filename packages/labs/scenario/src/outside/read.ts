@@ -4,7 +4,7 @@ import type { OutsideListener, OutsideService } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import type { Scenario } from '@netreel/world';
 import { authorityCertificate, issue } from '../certificate/authority.js';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { answerOf, patternOf } from './answers.js';
 import { containerSteps, publishedPort } from './containers.js';
 import { recordedAnswers } from './recorded.js';

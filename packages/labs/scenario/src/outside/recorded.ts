@@ -5,10 +5,10 @@ import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { type RecordedAnswer, serviceNamed } from '@netreel/sim';
+import { choices } from '@netreel/text';
 import type { HarEntry } from '../har/entry.js';
 import { readHarFile } from '../har/read.js';
-import type { ScenarioSource } from '../position.js';
-import { choices } from '../similar.js';
+import type { ScenarioSource } from '../source/position.js';
 import { FRAMING_FIELD, isValidField } from './answers.js';
 import { outsideShape } from './shape.js';
 

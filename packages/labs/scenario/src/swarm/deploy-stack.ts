@@ -2,12 +2,12 @@
 
 import type { ComposeProject } from '@netreel/compose';
 import { type LabImages, writeDuration } from '@netreel/sim';
+import { didYouMean } from '@netreel/text';
 import { type Deployed, deployedOf, describe, firstVersionOf, snapshotOf, stepsOf } from '../compose/deploy.js';
 import type { StackShape } from '../compose/shape.js';
 import type { Snapshot } from '../compose/snapshot.js';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { ScenarioShape } from '../shape.js';
-import { didYouMean } from '../similar.js';
 import { commandStep, commandWord } from './form.js';
 import { FILE_KINDS, labStackText } from './lab-stack.js';
 import { stackImagesFile } from './stack-images.js';

@@ -1,11 +1,10 @@
 // The steps that form a swarm of all hosts.
 
 import { type LabSpec, type NodeSpec, isClusterHost, isPrivateSite, publicAddressOf, siteAt } from '@netreel/sim';
-import { singleQuoted } from '@netreel/text';
+import { choices, didYouMean, singleQuoted } from '@netreel/text';
 import { formatIpv4 } from '@netreel/wire';
 import type { CommandStep } from '@netreel/world';
-import type { ScenarioSource } from '../position.js';
-import { choices, didYouMean } from '../similar.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { SwarmShape } from './shape.js';
 
 const TOKEN = 'netreel_join_token';

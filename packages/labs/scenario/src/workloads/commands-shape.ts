@@ -10,7 +10,7 @@ import {
   isAlone,
 } from '@netreel/world';
 import { z } from 'zod';
-import type { Path } from '../checked.js';
+import type { Path } from '../source/checked.js';
 import { duration, text, word } from '../values.js';
 import type { Mistake } from './session-plan.js';
 

@@ -4,10 +4,10 @@ import { writeDrawnTime } from '@netreel/load';
 import type { TimeDistribution } from '@netreel/sim';
 import { singleQuoted } from '@netreel/text';
 import type { z } from 'zod';
-import type { Path } from '../checked.js';
+import type { Path } from '../source/checked.js';
 import { readDistribution } from '../distribution/read.js';
 import { distributionShape, drawnTime } from '../distribution/shape.js';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { oneOf } from '../values.js';
 
 export const DEFAULT_RATE = '10/s';

@@ -6,7 +6,7 @@ import { MARK_PLACEHOLDER, type SessionSource, dialectOf } from '@netreel/load';
 import { type CommandStep, type ScriptPlan, type ScriptSession, type Step, isWorkload } from '@netreel/world';
 import { z } from 'zod';
 import { unsyncedFate } from '../faults/keys.js';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import { flag, oneOf, text, whole, word } from '../values.js';
 import type { Place } from './commands-shape.js';
 import type { Mistake } from './session-plan.js';

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
-import { readTextFile } from '../text-file.js';
+import { readTextFile } from '../source/text-file.js';
 
 export const SECRETS_FILE = '.netreel/secrets.yaml';
 

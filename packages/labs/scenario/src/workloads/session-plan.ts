@@ -1,5 +1,6 @@
 // The keys of a workload that say how its HTTP requests are sent, and the plans that follow from them.
 
+import { didYouMean } from '@netreel/text';
 import { z } from 'zod';
 import {
   FEED_PLACEHOLDERS,
@@ -17,7 +18,6 @@ import {
   requestsShape,
   valueName,
 } from './request-shape.js';
-import { didYouMean } from '../similar.js';
 import { flag, names } from '../values.js';
 
 const HOST = /^\w[\w.-]*(?::[1-9]\d{0,4})?$/;

@@ -1,4 +1,4 @@
-import { ScenarioData } from '../scenario-data.js';
+import { ScenarioData } from '../source/scenario-data.js';
 import { scenarioOf } from '../read.js';
 
 const post = (keys: object): object => ({ requests: { http: 'POST /', ...keys } });

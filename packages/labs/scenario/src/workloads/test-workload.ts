@@ -5,7 +5,7 @@ import type { CommandStep, TestPlan } from '@netreel/world';
 import { selectionOf } from '../compose/snapshot.js';
 import { projectKeyOf } from '../compose/shape.js';
 import { type WrittenPauses, pausesOf } from './pause-shape.js';
-import type { ScenarioSource } from '../position.js';
+import type { ScenarioSource } from '../source/position.js';
 import type { Mistake } from './session-plan.js';
 
 interface Written {

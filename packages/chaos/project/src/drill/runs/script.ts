@@ -7,13 +7,13 @@ import {
   ScenarioData,
   hasCommands,
   hasOperations,
-  isRamp,
   hasUpgradeFrom,
   scenarioOf,
   withFinalReads,
 } from '@netreel/scenario';
 import type { WrittenStep } from '@netreel/schedules';
 import { MINUTE, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { isRamp } from '@netreel/text';
 import { WrittenScenario, waitOf } from '@netreel/trials';
 import { ROLE_TITLES } from '@netreel/world';
 import { asksForPages, canReadBack, isOff, isWriting } from '../../writes.js';

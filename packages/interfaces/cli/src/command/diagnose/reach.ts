@@ -13,9 +13,10 @@ import {
   readReplayPlan,
   withRun,
 } from '@netreel/lab';
-import { didYouMean, readDuration, readPort } from '@netreel/scenario';
+import { readPort } from '@netreel/scenario';
 import type { Journal } from '@netreel/runtime';
 import { NEVER, type SimTime, formatTime } from '@netreel/sim';
+import { didYouMean, readDuration } from '@netreel/text';
 import type { LabFold } from '@netreel/views';
 import {
   type DeadRules,

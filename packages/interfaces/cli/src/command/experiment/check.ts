@@ -2,11 +2,16 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { EXIT, UserError } from '@netreel/errors';
-import { presentFolders, unusedEntries } from '@netreel/share';
 import {
-  TableError, UnknownFormat, VALUES, combinationsOf, describeHistory, historyName, isInline, readHistoryFile,
-  schemaText,
-} from '@netreel/scenario';
+  TableError,
+  UnknownFormat,
+  VALUES,
+  describeHistory,
+  historyName,
+  readHistoryFile,
+} from '@netreel/network-history';
+import { presentFolders, unusedEntries } from '@netreel/share';
+import { combinationsOf, isInline, schemaText } from '@netreel/scenario';
 import { checkRelativeMeasures, openFile } from '@netreel/requests';
 import type { CommandContext } from '../context.js';
 

@@ -1,14 +1,28 @@
 // netreel fault: faults of the live lab. What a scenario writes as `{ loss: 10%, from: host1 }` is typed as
 // `--loss 10% --from host1`.
 
+import { readHistoryFile } from '@netreel/network-history';
 import { wallClock } from '@netreel/runtime';
 import { RandomStream } from '@netreel/sim';
 import type { Command } from 'commander';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { EXIT, UserError } from '@netreel/errors';
-import { problemsOf, draw, type FaultError, type KnownNodes, faultError, faultStepOf, type FaultShape, faultShape,
-  historyLookup, kindOfEnd, knownOf, isFlag, caveatsOfReplay, readHistoryFile } from '@netreel/scenario';
+import {
+  type FaultError,
+  type FaultShape,
+  type KnownNodes,
+  caveatsOfReplay,
+  draw,
+  faultError,
+  faultShape,
+  faultStepOf,
+  historyLookup,
+  isFlag,
+  kindOfEnd,
+  knownOf,
+  problemsOf,
+} from '@netreel/scenario';
 import { type FaultRequest, type LabState, hasContainer, inventoryOf, mustFindLab, needsInventory,
   withNames, orderControl, queryControl } from '@netreel/lab';
 import type { CommandContext } from '../context.js';

@@ -3,9 +3,10 @@
 import { rooms } from '@netreel/protocol';
 import { type LabSpec, isOmission, omissionRecords } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { recordName, didYouMean } from '@netreel/scenario';
+import { recordName } from '@netreel/scenario';
 import { isLive, manifestOf, mustBeNode, mustHaveReached, spanOf, type JournalChoice,
   wholeRecords, withRun } from '@netreel/lab';
+import { didYouMean } from '@netreel/text';
 import type { Placed } from '@netreel/views';
 import type { CommandContext } from '../context.js';
 import { RecordPrinter } from './record-printer.js';

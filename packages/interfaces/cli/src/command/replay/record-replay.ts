@@ -3,9 +3,10 @@
 import { resolve } from 'node:path';
 import type { PlanOptions } from '@netreel/clone';
 import { EXIT, UserError, writeUserFile } from '@netreel/errors';
+import { readClockTime } from '@netreel/network-history';
 import { recordedUntilMs, replayRecording } from '@netreel/recorder';
-import { readClockTime, readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
+import { readDuration } from '@netreel/text';
 import { type OutputOptions, writeGenerated } from '../../report/generated.js';
 import { type TestReport, testLines, testReportOf } from '../../report/regression-test.js';
 import { storyPage } from '../../report/story/page.js';

@@ -1,9 +1,9 @@
 // A graph's edges as one link for each direction between two switches.
 
+import { TableError } from '@netreel/network-history';
 import { MICROSECOND } from '@netreel/sim';
-import { withoutUndefined } from '../../checked.js';
+import { withoutUndefined } from '../../source/checked.js';
 import type { LinkShape, TopologyShape } from '../shape.js';
-import { TableError } from '../table.js';
 import { coordinatesOf, fibreNs, positionsOf } from './geography.js';
 import type { Graph, GraphEdge } from './graph.js';
 import type { Quantities } from './quantities.js';

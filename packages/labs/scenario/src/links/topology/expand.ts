@@ -1,13 +1,13 @@
 // `underlay.topology` as switches, and as the entries that come before those of `underlay.links`.
 
+import { TableError } from '@netreel/network-history';
 import type { LinkEnd, SwitchesSpec } from '@netreel/sim';
-import { withoutUndefined } from '../../checked.js';
-import type { ScenarioSource } from '../../position.js';
+import { choices } from '@netreel/text';
+import { withoutUndefined } from '../../source/checked.js';
+import type { ScenarioSource } from '../../source/position.js';
 import type { ScenarioShape } from '../../shape.js';
-import { choices } from '../../similar.js';
 import { endNamed, readUnderlayFile, withinFile } from '../lookup.js';
 import { type LinkShape, SWITCHED_DIRECTIONS_MAX, directionsOf, namesOf } from '../shape.js';
-import { TableError } from '../table.js';
 import { DOUBTS, type EdgeLink, edgeLinks } from './edges.js';
 import { coordinatesOf } from './geography.js';
 import { readGml } from './gml.js';

@@ -1,6 +1,6 @@
 // GML: pairs of a key and a value, which is a number, a text in quotes, or further pairs in brackets.
 
-import { TableError } from '../table.js';
+import { TableError } from '@netreel/network-history';
 import { type Attributes, type Graph, NESTING_MAX, entryCounter, lineCounter } from './graph.js';
 import { decodeEntities } from './graphml.js';
 

@@ -1,7 +1,7 @@
 // A graph as its file states it, in either format.
 
+import { TableError } from '@netreel/network-history';
 import { SWITCHES_MAX, SWITCHED_DIRECTIONS_MAX } from '../shape.js';
-import { TableError } from '../table.js';
 
 /** By their names in lower case. */
 export type Attributes = Map<string, string>;

@@ -1,7 +1,7 @@
 // GraphML, without nested graphs and hyperedges.
 
+import { TableError } from '@netreel/network-history';
 import { Parser } from 'htmlparser2';
-import { TableError } from '../table.js';
 import { type Attributes, type Graph, NESTING_MAX, entryCounter, lineCounter } from './graph.js';
 
 interface Element {

@@ -1,8 +1,8 @@
 // The names of the switches that a graph's nodes become, and the node that a scenario means.
 
-import { isHostName } from '../../host-shape.js';
-import { choices, didYouMean } from '../../similar.js';
-import { TableError } from '../table.js';
+import { TableError } from '@netreel/network-history';
+import { choices, didYouMean } from '@netreel/text';
+import { isHostName } from '../../lab/host-shape.js';
 import type { GraphNode } from './graph.js';
 
 /** Leaves room for a number within the length of a host's name. */

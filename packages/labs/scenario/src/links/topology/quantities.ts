@@ -1,7 +1,7 @@
 // The latency, bandwidth and loss that the attributes of an edge or a node state.
 
-import { type Spelled, plainSpelling, readBandwidth, readDuration, readShare } from '../../spelling.js';
-import { TableError } from '../table.js';
+import { TableError } from '@netreel/network-history';
+import { type Spelled, plainSpelling, readBandwidth, readDuration, readShare } from '@netreel/text';
 import { FIBRE_NS_PER_KM } from './geography.js';
 import type { Graph, GraphEdge, GraphNode } from './graph.js';
 

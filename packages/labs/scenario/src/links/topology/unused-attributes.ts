@@ -1,8 +1,7 @@
 // The attributes of edges that look like settings of a link, but have no effect.
 
-import { choices } from '../../similar.js';
-import { plainSpelling } from '../../spelling.js';
-import { TableError } from '../table.js';
+import { TableError } from '@netreel/network-history';
+import { choices, plainSpelling } from '@netreel/text';
 import type { Graph, GraphEdge } from './graph.js';
 import { AMOUNT, NO_VALUE, type Quantities } from './quantities.js';
 

@@ -1,0 +1,12 @@
+export { carriedText } from './carried.js';
+export { readClockTime, readDate } from './date.js';
+export { describeHistory, writeDate, writeLength } from './describe.js';
+export { migratedTrace } from './migration.js';
+export { type OtherHistories, readHistoryFile, readHistoryText } from './read.js';
+export { packetsOf } from './readers/capture/file.js';
+export { DowntimeLog } from './readers/downtime-log.js';
+export { UnknownFormat } from './readers/refusals.js';
+export { type Row, Table, TableError, headingOf } from './table.js';
+export { type Trace, traceOf } from './trace.js';
+export { VALUES, type Values, historyName, partsOfName } from './values.js';
+export { windowOf } from './window.js';
