@@ -29,7 +29,7 @@ const SCENARIO_KEY = /(?:^|\n)(?:hosts|steps):|^\s*\{[^]*"(?:hosts|steps)"\s*:\s
 /** Throws a TableError. */
 export const readHistoryText = (text: string, values?: Values): NetworkHistory => readText(textOf(text), values);
 
-/** `name` is a `historyName`. Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
+/** Of a `historyName`. Undefined if there is no such file. Throws a TableError, or a UserError that names the file. */
 export function readHistoryFile(name: string, others?: OtherHistories, written = name): NetworkHistory | undefined {
   const [path, values] = partsOfName(name);
   const other = others?.(path, partsOfName(written)[0]);

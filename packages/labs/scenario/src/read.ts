@@ -31,7 +31,8 @@ import { withOutside } from './outside/read.js';
 import { harReaders } from './outside/recorded.js';
 import type { OutsideShape } from './outside/shape.js';
 import { type EngineVersion, type LabSpec, type SharedFolder, hasTrace } from '@netreel/sim';
-import { IMAGES_ADDED, INCLUDED, ORIGIN, type ScenarioSource, ScenarioText, type Variables } from './source/position.js';
+import { IMAGES_ADDED, INCLUDED, ORIGIN, type ScenarioSource, ScenarioText,
+  type Variables } from './source/position.js';
 import { withPrograms } from './lab/programs.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './checks/read-check.js';
 import { describedInPlace, imageEntries } from './lab/read-images.js';
