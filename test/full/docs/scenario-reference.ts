@@ -51,13 +51,16 @@ const SHARED_WORDS_MIN = 9;
 /** Where a mapping or a key was first listed, by its content. */
 type FirstPlaces = Map<string, string>;
 
+/** How other rows name a key of a section. The empty key is the section itself. */
+type Naming = (key: string) => string;
+
 const parentOf = (key: string): string => key.slice(0, Math.max(0, key.lastIndexOf('.')));
 
 const keysUnder = (keys: Keys, key: string): Keys =>
   keys.flatMap(([each, text]) => (each.startsWith(`${key}.`) ? [[each.slice(key.length), text] as const] : []));
 
 /** Lists the keys of a mapping once. A later mapping with the same keys names the first. */
-function withoutRepeatedMappings(keys: Keys, firstWith: FirstPlaces): Keys {
+function withoutRepeatedMappings(keys: Keys, firstWith: FirstPlaces, nameOf: Naming): Keys {
   const repeated: string[] = [];
   return keys.flatMap(([key, description]) => {
     if (repeated.some((parent) => key.startsWith(parent))) return [];
@@ -65,23 +68,22 @@ function withoutRepeatedMappings(keys: Keys, firstWith: FirstPlaces): Keys {
     const content = JSON.stringify(below);
     const first = firstWith.get(content);
     if (first === undefined) {
-      if (below.length >= SHARED_KEYS_MIN) firstWith.set(content, key);
+      if (below.length >= SHARED_KEYS_MIN) firstWith.set(content, nameOf(key));
       return [[key, description] as const];
     }
     repeated.push(`${key}.`);
-    return [[key, `${description}. It has the keys of ${code(first)}`] as const];
+    return [[key, `${description}. It has the keys of ${first}`] as const];
   });
 }
 
 /** The keys of a mapping that an earlier mapping has with the same meaning share one row, which names that mapping. */
-function rowsOf(keys: Keys, firstWith: FirstPlaces, section: string): string[][] {
+function rowsOf(keys: Keys, firstWith: FirstPlaces, nameOf: Naming): string[][] {
   const groups = Map.groupBy(keys, ([key, description]) => {
     const parent = parentOf(key);
-    const place = parent === '' ? `in ${section}` : `below ${code(parent)}`;
     const content = JSON.stringify([key.split('.').at(-1), description]);
     const first = firstWith.get(content);
-    if (first === undefined) firstWith.set(content, place);
-    return first === undefined || keysUnder(keys, key).length > 0 ? key : `${parent}\nAs ${first}`;
+    if (first === undefined) firstWith.set(content, nameOf(parent));
+    return first === undefined || keysUnder(keys, key).length > 0 ? key : `${parent}\nThe same as in ${first}`;
   });
   return [...groups].flatMap(([name, group]) => {
     const reference = name.split('\n')[1];
@@ -112,13 +114,14 @@ const keysBelow = (parent: RegExp): Map<string, string> =>
 
 export function keyReference(): string {
   const [mappings, meanings]: [FirstPlaces, FirstPlaces] = [new Map(), new Map()];
-  const section = (title: string, keys: Keys): string => {
+  const section = (title: string, keys: Keys, isNested = false): string => {
     const link = `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
-    const rows = rowsOf(withoutRepeatedMappings(keys, mappings), meanings, link);
+    const nameOf: Naming = (key) => (key === '' ? link : isNested ? `${code(key)} of ${link}` : code(key));
+    const rows = rowsOf(withoutRepeatedMappings(keys, mappings, nameOf), meanings, nameOf);
     return `## ${title}\n\n${table(['Key', 'Meaning'], rows)}`;
   };
   // Several keys of a workload hold an operation. Its section is made first, so that they refer to it.
-  const operation = section('An operation of a workload', [...keysOf(schema.definitions.operation)]);
+  const operation = section('An operation of a workload', [...keysOf(schema.definitions.operation)], true);
   return [
     section('Top level', [...keysOf(schema)].filter(isOwnKey)),
     section('Steps', [...keysOf(schema.definitions.step)].filter(isOwnKey)),
