@@ -87,7 +87,7 @@ const AREAS = {
   ],
   'full/reach': ['packages/cluster/reach', 'packages/linux/kernel/src/filter'],
   'full/rules': ['test/lint', 'tsconfig', '.ox'],
-  'full/runner': ['test/support/jest'],
+  'full/runner': ['test/support/jest', 'test/support/runner'],
   'full/scenarios': [
     'scenarios',
     'packages/labs/scenario',

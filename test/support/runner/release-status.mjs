@@ -2,9 +2,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { lastRelease, withoutReleasePass } from '../../test/support/jest/passes.cjs';
-import { run } from './command.mjs';
-import { root, state } from './places.mjs';
+import { run } from '../../../deploy/bootstrap/command.mjs';
+import { root, state } from '../../../deploy/bootstrap/places.mjs';
+import { lastRelease, withoutReleasePass } from '../jest/passes.cjs';
 
 const FILES_SHOWN = 20;
 const LIST = join(state, 'without-release-pass.txt');

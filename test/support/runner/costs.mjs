@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectOf } from '../../test/support/jest/projects.cjs';
-import { readResults } from '../../test/support/jest/results.cjs';
-import { root } from './places.mjs';
+import { root } from '../../../deploy/bootstrap/places.mjs';
+import { projectOf } from '../jest/projects.cjs';
+import { readResults } from '../jest/results.cjs';
 
 const LIST = join(root, 'test/support/jest/cpu-seconds.json');
 

@@ -1,7 +1,7 @@
 // The checkout's files, and those that differ from a revision, committed or not.
 
 import { spawnSync } from 'node:child_process';
-import { root } from './places.mjs';
+import { root } from '../../../deploy/bootstrap/places.mjs';
 
 /** Ends the process if git does not know the revision. */
 export function changedFiles(revision) {
