@@ -59,7 +59,7 @@ const PARTIAL = /`(src\/[\w./-]*|[\w-][\w./-]*\.tsx?)`/g;
 export function checkPaths(path: string, text: string, known: ReadonlySet<string>): string[] {
   const folder = posix.dirname(path);
   const isOfPackage = /^(packages|services)\//.test(path);
-  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^contributing\//.test(path);
+  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE|test\/README)\.md$|^contributing\//.test(path);
   const near = isAboutCode ? [...known].filter((each) => !isOfPackage || each.startsWith(`${folder}/`)) : [];
   const exists = (name: string): boolean => known.has(name) || known.has(posix.join(folder, name))
     || near.some((each) => each.endsWith(`/${name}`));
