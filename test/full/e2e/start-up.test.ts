@@ -37,11 +37,11 @@ const command = (name: string): string => `packages/interfaces/cli/src/command/$
 describe.each([
   ['every command', [BEGIN], 32, ['cli', 'errors', 'isexe', 'lab', 'text', 'which']],
   ['--help', [BEGIN, PROGRAM], 250, ['cli', 'commander', 'errors', 'isexe', 'lab', 'reports', 'runtime',
-    'scenario', 'sim', 'text', 'which']],
+    'sim', 'text', 'which']],
   ['docker HOST ps', [BEGIN, command('experiment/docker')], 398, ['cli', 'compose', 'docker-api', 'docker-cli',
     'docker-socket', 'engine', 'errors', 'isexe', 'lab', 'patterns', 'sim', 'text', 'which']],
   ['ls', [BEGIN, PROGRAM, command('replay/ls')], 365, ['cli', 'commander', 'engine', 'errors', 'isexe', 'lab',
-    'protocol', 'reports', 'run-store', 'runtime', 'scenario', 'sim', 'text', 'which']],
+    'protocol', 'reports', 'run-store', 'runtime', 'sim', 'text', 'which']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);
 
