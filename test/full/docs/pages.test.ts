@@ -52,8 +52,10 @@ it('docs/replay/regression-test.md writes the test that it shows', async () => {
   expect(readFileSync(join(folder, 'firewall.yaml'), 'utf8')).toContain(blocksOf(page, 'yaml fragment')[0]!);
 });
 
-async function expectTranscript(page: string): Promise<void> {
-  for (const [command, shown] of transcriptOf(page)) {
+const expectTranscript = (page: string): Promise<void> => expectCommands(transcriptOf(page));
+
+async function expectCommands(transcript: readonly [command: string, shown: string][]): Promise<void> {
+  for (const [command, shown] of transcript) {
     expectShown(await type(shown.startsWith('✗') ? `! ${command}` : command), shown);
   }
 }
@@ -68,9 +70,14 @@ itInRelease('docs/diagnose/reach.md tries a switch of the firewall backend, and 
   expect(await type(`${there} ${back}`)).toMatch(/No listening port opens or closes.\s*$/);
 });
 
-it('README.md breaks an overlay, rewinds the run and replays it', async () => {
-  writeFileSync(join(folder, 'overlay.yaml'), blocksOf('README.md', 'yaml')[0]!);
-  await expectTranscript('README.md');
+it('README.md proves why a request fails, rewinds the run, replays it, and mends the request', async () => {
+  const scenario = blocksOf('README.md', 'yaml overlay.yaml')[0]!;
+  const [[run, shown], ...views] = transcriptOf('README.md') as [[string, string], ...[string, string][]];
+  writeFileSync(join(folder, 'overlay.yaml'), scenario);
+  expectShown(await type(`! ${run} --cause always`), shown);
+  await expectCommands(views);
+  writeFileSync(join(folder, 'overlay.yaml'), scenario.replace('-T 2', '-T 5'));
+  expect(await type(run)).toContain(' 0 failed');
 });
 
 it('docs/experiments/README.md leads from a question to a table', async () => {
