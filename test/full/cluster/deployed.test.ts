@@ -19,7 +19,7 @@ const outcomeOf = ({ stdout, stderr }: Started): object => lastObject({ status: 
   const shell = terminal();
   const deployment = new Deployment(join(shell.folder, 'etc'));
   const [setUp] = blocksOf('deploy/README.md', 'sh');
-  const [runByHand] = blocksOf('docs/reference/deployment.md', 'sh');
+  const [runByHand] = blocksOf('deploy/reference.md', 'sh');
   const ports = { 6379: 0, 4222: 0 };
   const etc = { '/etc/netreel': deployment.folder };
   const redis = (account: string | undefined, ...words: string[]): Promise<string> =>

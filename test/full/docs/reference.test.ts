@@ -41,10 +41,13 @@ it('every option has a description', () => {
   ).toEqual([]);
 });
 
-it('docs/reference/settings.md names exactly the variables that the sources use', () => {
+it('the settings and the README of runtime name exactly the variables that the sources use', () => {
   const variablesIn = (text: string) => [...new Set(text.match(/\bNETREEL_[A-Z0-9_]+/g))].sort();
   const sources = files.filter(
     (path) => /^((packages\/[^/]+|services)\/[^/]+\/src\/|deploy\/bootstrap\/|netreel$)/.test(path) && !isTest(path),
   );
-  expect(variablesIn(pageText('docs/reference/settings.md'))).toEqual(variablesIn(sources.map(read).join('\n')));
+  const [, internal] = pageText('packages/io/runtime/README.md').split('## Variables for development');
+  expect(variablesIn(pageText('docs/reference/settings.md') + internal!)).toEqual(
+    variablesIn(sources.map(read).join('\n')),
+  );
 });
