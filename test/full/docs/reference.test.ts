@@ -41,13 +41,17 @@ it('every option has a description', () => {
   ).toEqual([]);
 });
 
-it('the settings and the README of runtime name exactly the variables that the sources use', () => {
+it('the pages on settings name exactly the variables that the sources use', () => {
   const variablesIn = (text: string) => [...new Set(text.match(/\bNETREEL_[A-Z0-9_]+/g))].sort();
   const sources = files.filter(
     (path) => /^((packages\/[^/]+|services)\/[^/]+\/src\/|deploy\/bootstrap\/|netreel$)/.test(path) && !isTest(path),
   );
-  const [, internal] = pageText('packages/io/runtime/README.md').split('## Variables for development');
-  expect(variablesIn(pageText('docs/reference/settings.md') + internal!)).toEqual(
-    variablesIn(sources.map(read).join('\n')),
-  );
+  const section = (page: string, heading: string): string =>
+    pageText(page).split(`## ${heading}\n`)[1]!.split('\n## ')[0]!;
+  const documented = [
+    pageText('docs/reference/settings.md'),
+    section('deploy/reference.md', 'Variables'),
+    section('packages/io/runtime/README.md', 'Variables for development'),
+  ];
+  expect(variablesIn(documented.join('\n'))).toEqual(variablesIn(sources.map(read).join('\n')));
 });
