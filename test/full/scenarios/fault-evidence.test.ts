@@ -94,6 +94,16 @@ describe('a fault that meets nothing', () => {
     expect(await doubtsOf({ coordinator: false, steps: steps({ protocol: 'arp' }) })).toEqual([]);
   });
 
+  it("may see only IPv6's solicitations of other hosts, and its probe of a neighbour", async () => {
+    const ping = { host2: 'ping -6 -c 1 host1' };
+    const doubts = (...steps: object[]) =>
+      doubtsOf({ hosts: 3, coordinator: false, underlay: { subnet6: '2001:db8:1::/64' }, steps });
+    const lasting = (keys: object) => [{ fault: { delay: '1ms', for: '8s', ...keys } }];
+    expect(await doubts(...lasting({ from: 'host2', to: 'host3' }), ping)).toEqual([like(/met nothing/)]);
+    expect(await doubts(ping, ...lasting({}), { wait: '9s' }, ping)).toEqual([like(/met nothing/)]);
+    expect(await doubts(ping, ...lasting({ protocol: 'arp' }), { wait: '9s' }, ping)).toEqual([]);
+  });
+
   it('gets a check of its own if none follows it', async () => {
     expect(await doubtsOf({ steps: [WEB, { fault: { kill: 'wbe' } }] })).toEqual([
       'step 2: fault fault-1: fault fault-1 had no effect, as nothing had this name (container wbe)',
@@ -147,7 +157,13 @@ describe("a fault that meets only a swarm's own messages", () => {
 
   const withTasks = ({ steps, ...keys }: { steps: object[] }) => ({
     ...keys,
-    steps: [{ host1: 'docker service create --mode global --name all nginx' }, ...steps],
+    steps: [
+      { host1: 'docker network create -d overlay --attachable net' },
+      { host1: 'docker service create --mode global --name all --network net -p 81:80 nginx' },
+      { host1: 'docker run -d --name tools --network net busybox sleep 1d' },
+      { wait: '10s' },
+      ...steps,
+    ],
   });
 
   it('is not judged by a workload', async () => {
@@ -172,13 +188,39 @@ describe("a fault that meets only a swarm's own messages", () => {
     ["it delays a command's orders", lagging({ host1: 'docker service create --mode global --name all nginx' })],
     ['a host was suspected, and a command follows it', swarm(cut(2), 2, [{ host1: 'docker node ls' }])],
     ['it aims at them', swarm({ ...cut(2), port: 7946 }, 2)],
-    ['a host with a task has dropped out', withTasks(swarm(cut(15), 15))],
+    ['a port of the mesh has lost a task', withTasks(swarm(cut(15), 1, [{ host2: 'curl -s host1:81' }]))],
+    ['a name has lost a task', withTasks(swarm(cut(15), 1, [{ host1: 'docker exec tools nslookup tasks.all.net' }]))],
+    ['an address has lost a task', withTasks(swarm(cut(15), 1, [{ host1: 'docker exec tools wget -qO- 10.0.1.2' }]))],
   ])('is sound if %s', async (_, scenario) => expect(await doubtsOf(scenario)).toEqual([]));
 
   it.each([5, 15])('is not judged by work that does not depend on the swarm, after a cut of %d s', async (seconds) => {
     const later = [CURL, { host1: 'docker exec web true' }, PS];
     const doubts = await doubtsOf(swarm(cut(seconds), seconds, later));
     expect(doubts).toEqual(new Array(5).fill(like(/met only messages of the control plane/)));
+  });
+
+  it('is not judged by work that has no use for the tasks of a host that dropped out', async () => {
+    const doubts = await doubtsOf(withTasks(swarm(cut(15), 15, [CURL])));
+    expect(doubts).toEqual(new Array(3).fill(like(/met only messages of the control plane/)));
+  });
+
+  it('is not judged by the tasks of other hosts, if it cuts off an idle manager', async () => {
+    const steps = [
+      { host1: 'docker node promote host2 host3' },
+      { host1: 'docker service create --constraint node.hostname==host2 --name one -p 8080:80 nginx' },
+      { wait: '10s' },
+      { fault: cut(15) },
+      { wait: '20s' },
+      CURL,
+    ];
+    expect(await doubtsOf({ hosts: 3, swarm: true, steps })).toEqual([like(/met only messages of the control plane/)]);
+  });
+
+  it('is not excused by the suspicion that another fault has caused', async () => {
+    const steps = [{ fault: { ...lag, id: 'lag' } }, { wait: '3s' }, { fault: cut(5) }, { wait: '9s' }];
+    expect(await doubtsOf({ hosts: 3, swarm: true, steps: [...steps, { host1: 'docker node ls' }] })).toEqual([
+      like(/fault lag .* met only messages of the control plane/),
+    ]);
   });
 
   it.each([5, 15])('is not excused by tasks on other hosts, after a cut of %d s', async (seconds) => {

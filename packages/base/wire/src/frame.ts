@@ -52,8 +52,8 @@ export class Frame {
   flowHint: object | undefined = undefined;
   /** The container that sent it, while a fault isolates containers. Like `skb->mark`, it is not in the bytes. */
   sender = '';
-  /** It only asks or tells whether a known neighbour is still there. It never leaves the host. */
-  isNeighbourProbe = false;
+  /** It is ARP or neighbour discovery for which no packet waits, such as a probe. The flag never leaves the host. */
+  isNeighbourUpkeep = false;
   /** Set while the lab's router passes it from the node `origin` to another host. */
   transit: { readonly origin: number; readonly hasMetFaults: boolean } | undefined = undefined;
   /** Private to the link of the underlay that holds the frame, like `skb->cb`. */
@@ -132,7 +132,7 @@ export class FramePool {
     frame.transit = undefined;
     frame.batch = frame.mark = frame.redirectedFrom = 0;
     frame.priority = undefined;
-    frame.continues = frame.isNeighbourProbe = false;
+    frame.continues = frame.isNeighbourUpkeep = false;
     this.#taken++;
     return frame;
   }
@@ -156,7 +156,7 @@ export class FramePool {
     second.segments = frame.segments;
     second.segmentBytes = frame.segmentBytes;
     second.sender = frame.sender;
-    second.isNeighbourProbe = frame.isNeighbourProbe;
+    second.isNeighbourUpkeep = frame.isNeighbourUpkeep;
     second.transit = frame.transit;
     second.batch = frame.batch;
     return second;

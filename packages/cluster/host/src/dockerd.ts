@@ -12,7 +12,7 @@ import { type EngineProfile, type Machine, MachinePart, type Operation, SECOND, 
 import { type TunnelEnd, ownTunnelEnd } from '@netreel/swarm';
 import { putFirstFiles } from './client/given-files.js';
 import { hostEvents } from './records.js';
-import { ApiSide } from './api-side.js';
+import { type ApiHandler, ApiSide } from './api-side.js';
 import { DockerSocket } from './client/socket.js';
 import type { DaemonNetwork } from './control/daemon-network.js';
 import { Announcer } from './drivers/announcer.js';
@@ -67,6 +67,8 @@ export interface Ground {
   /** Told whose processes stand still. */
   readonly realPrograms: OutsidePrograms;
   readonly noteFaultMet: FaultMetObserver;
+  /** A container has asked the engine for this name. */
+  readonly lookedUp: (name: string) => void;
   isFaultFree(): boolean;
   /** A container or a network has come, or has a new name. */
   nameAppeared(): void;
@@ -117,9 +119,10 @@ export class Dockerd {
     const flowsStay = !isFixed(lab, 'flows-outlive-containers');
     this.engine = new Engine(enginePort(this), tables.engine);
     this.logs = new LogBroker(machine, this.engine, member, (target, message) => swarm.send(target, message));
-    this.nameFaults = new NameFaults(name, tables.faults, this.engine, ground.noteFaultMet);
+    this.nameFaults = new NameFaults(name, tables.faults, this.engine, ground.noteFaultMet, ground.lookedUp);
     this.tasks = new NodeTasks(life, this.engine, member, swarm.client);
-    const api = new DockerApi(this.engine);
+    const routes = new DockerApi(this.engine);
+    const api: ApiHandler = { handle: (request, call) => swarm.client.forClient(routes.handle(request, call)) };
     this.api = new ApiSide(api, (event) => machine.emit(event));
     this.socket = new DockerSocket(api, () => this.answers);
     this.processDriver = new ProcessDriver(processes, this.engine, tables.engine,

@@ -132,6 +132,7 @@ export class HostNode implements Behaviour {
     this.dockerd = new Dockerd({ machine, life, images, ports: this.ports, realPrograms: this.realPrograms,
       tables: this.tables, kernel: this.kernel, processes: this.processes, catalogue: runnable, gossip: this.gossip,
       swarm: this.swarm, network: this.network, noteFaultMet: this.faults.noteMet,
+      lookedUp: (name) => this.faults.lostEndpoints.lookedUp(name),
       isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.nameAppeared(),
       disturbSwarm: () => { if (this.tables.swarm.member.node !== '') this.calm.disturb(); },
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });
@@ -318,6 +319,7 @@ export class HostNode implements Behaviour {
     if (this.isRestored) return;
     this.network.kernelChanged(event);
     this.dockerd?.plugins.note(event);
+    this.faults?.lostEndpoints.kernelChanged(event);
   }
 
   evolve(event: AnyRecord, at: SimTime): void {
@@ -382,6 +384,7 @@ export class HostNode implements Behaviour {
       random: (purpose) => machine.random(purpose),
       emit: (event: GossipEvent) => machine.emit(event),
       entryChanged: (network, before, after) => this.dockerd.reactor.entryChanged(network, before, after),
+      memberFailed: (node, endpoints) => this.faults.lostEndpoints.hostFailed(node, endpoints),
       idle: (network) => this.dockerd.reactor.settled(network),
       peerJoined: (network) => this.dockerd.reactor.peerJoined(network),
       networkChanged: (network) => this.dockerd.reactor.networkChanged(network),

@@ -31,7 +31,7 @@ export { declarationOf, hasTrait, isAboutTraffic, strikesAlways, strikesOnce } f
 export { OVERFLOW_SPACING_NS } from './kernel-port.js';
 export type { Outage, PastTables } from './past.js';
 export { hostAddress6 } from './fabric.js';
-export { isFrom, isOnPath, subnet6Of, subnetOf } from './fault/match.js';
+export { isBetween, isFrom, isOnPath, subnet6Of, subnetOf } from './fault/match.js';
 export type { FaultRule, InsideMatch, TrafficMatch } from './fault/rule.js';
 export type { FaultEffect, MachineEffect, NameEffect, TrafficEffect } from './fault/effects/all.js';
 export type { FaultKeys } from './fault/effects/declaration.js';

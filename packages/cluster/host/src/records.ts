@@ -77,18 +77,23 @@ export const hostEvents = defineRecords({
   /** The host has what the rule with this id names. `target`: such as `container web`. Changes no table. */
   FaultTargetFound: { number: 2691, fields: { rule: 'text', target: 'text' } },
   /** The rule with this id has met so many messages, lookups, calls, files or targets on this node by now.
-   * `isControlOnly`: all were messages of the control plane; `isKeepAliveOnly`: all were gossip or heartbeats. Changes
-   * no table. */
-  FaultMet: { number: 3190, fields: { rule: 'text', hits: 'int', isControlOnly: 'flag', isKeepAliveOnly: 'flag' } },
+   * `isControlOnly`: all were messages of the control plane; `isKeepAliveOnly`: all were gossip or heartbeats.
+   * `hasHeldBack`: it has lost one, or delayed it by 200 ms. `hasMetOrder`: one was about containers. Changes no
+   * table. */
+  FaultMet: { number: 3190, fields: { rule: 'text', hits: 'int', isControlOnly: 'flag', isKeepAliveOnly: 'flag',
+    hasHeldBack: 'flag', hasMetOrder: 'flag' } },
   /** The traces of the links count from this moment, and so do the outages of a replay. */
   FirstWorkloadBegan: { number: 3192, fields: {} },
   /** Traffic has met an outage of the replay with this id, which ends at `until`. Changes no table. */
   OutageMet: { number: 3230, fields: { rule: 'text', until: 'ns' } },
   /** Traffic has first met an outage in the trace of this link. `isControlOnly`: it is no work. Changes no table. */
   LinkOutageMet: { number: 3231, fields: { link: 'text', isControlOnly: 'flag' } },
-  /** This host has its answer from the store of its swarm, or has given up, after a fault has begun. Changes no
-   * table. */
+  /** A request to this host's engine has its answer from the swarm's store, or has given up, after a fault has
+   * begun. Changes no table. */
   StoreConsulted: { number: 3232, fields: {} },
+  /** A lookup or a balanced connection on this host was for a name or a service that had an endpoint on `node`, which
+   * this host has declared dead at `failedAt`. Changes no table. */
+  EndpointMissed: { number: 3233, fields: { node: 'int', failedAt: 'ns' } },
   /** What the rule with this id has done on this host, such as the file and the offset that it has damaged. */
   FaultStruck: { number: 3160, fields: { rule: 'text', detail: 'text' } },
   /** The answer to LeaderAsked. `leader`: the member that this node's clients take for it, if it has such clients.

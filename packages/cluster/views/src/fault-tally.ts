@@ -1,18 +1,18 @@
 // What each fault of a run has met. No single host knows that, since each sees only its own part.
 
-import { engineEvents } from '@netreel/engine';
 import {
   type FaultRule,
   STRUCK_SUFFIX,
   describeTarget,
   hostEvents,
   isAboutTraffic,
+  isBetween,
   nextRecordedHits,
   ruleOf,
   targetsOf,
 } from '@netreel/host';
+import { gossipEvents } from '@netreel/networkdb/records';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, isRecord } from '@netreel/sim';
-import { swarmServiceOf } from './swarm-service.js';
 
 /** A fault's hits, as reports show them. */
 export interface FaultHits {
@@ -63,15 +63,30 @@ interface Fault {
   metUntil?: SimTime;
 }
 
-/** When something first met any message, more than a keep-alive, and work. */
+/** When a rule first met any message, held one back, and met more than a keep-alive, an order, and work. */
 interface FirstHits {
   hitAt: SimTime;
+  heldBackAt: SimTime;
   controlAt: SimTime;
+  orderAt: SimTime;
   workAt: SimTime;
-  endedAt: SimTime;
 }
 
-const NO_HITS: Readonly<FirstHits> = { hitAt: NEVER, controlAt: NEVER, workAt: NEVER, endedAt: NEVER };
+const NO_HITS: Readonly<FirstHits> = {
+  hitAt: NEVER,
+  heldBackAt: NEVER,
+  controlAt: NEVER,
+  orderAt: NEVER,
+  workAt: NEVER,
+};
+
+/** The gossip of `observer` has found `member` silent at `judgedAt`, which had a consequence at `at`. */
+interface Sign {
+  readonly observer: string;
+  readonly member: string;
+  readonly judgedAt: SimTime;
+  readonly at: SimTime;
+}
 
 /** One rule on one node. */
 interface Count extends FirstHits {
@@ -80,6 +95,7 @@ interface Count extends FirstHits {
   /** The rule that has added this one, or else this one. */
   readonly origin: FaultRule;
   hits: number;
+  endedAt: SimTime;
 }
 
 export const FAULT_RECORDS = [
@@ -92,11 +108,7 @@ export const FAULT_RECORDS = [
   'StoreConsulted',
   'FirstWorkloadBegan',
   'MemberStateChanged',
-  'ContainerCreated',
-  'NetworkCreated',
-  'AgentRowWritten',
-  'WeaveRouterBegan',
-  'RaftMembershipBegan',
+  'EndpointMissed',
 ] as const;
 
 /** The rules of one fault have the ids `FAULT` or `FAULT/PART`. */
@@ -108,16 +120,12 @@ export class FaultTallies {
   private readonly faults = new Map<string, Fault>();
   /** By node and rule: the latest. */
   private readonly counts = new Map<string, Count>();
-  /** When gossip has suspected a member, and declared one dead. */
-  private readonly suspicions: SimTime[] = [];
-  private readonly deaths: SimTime[] = [];
+  private readonly suspicions: Sign[] = [];
+  private readonly missedEndpoints: Sign[] = [];
   /** When a host has had an answer from the swarm's store. */
   private readonly consultations: SimTime[] = [];
-  private readonly links = new Map<string, FirstHits>();
+  private readonly links = new Map<string, Pick<FirstHits, 'hitAt' | 'workAt'>>();
   private firstWorkloadAt = 0;
-  /** The hosts on which some container or its traffic depends on the control plane. */
-  private readonly dependents = new Set<string>();
-  private readonly managers = new Set<string>();
 
   constructor(private readonly lab: Pick<LabSpec, 'nodes'>) {}
 
@@ -136,7 +144,9 @@ export class FaultTallies {
         // Histories before format 11 have only the first hit.
         count.hits = body.hits || 1;
         count.hitAt = Math.min(count.hitAt, at);
-        if (!body.isKeepAliveOnly || aimsAtControl(count.rule)) count.controlAt = Math.min(count.controlAt, at);
+        if (body.hasHeldBack) count.heldBackAt = Math.min(count.heldBackAt, at);
+        if (!body.isKeepAliveOnly) count.controlAt = Math.min(count.controlAt, at);
+        if (body.hasMetOrder) count.orderAt = Math.min(count.orderAt, at);
         if (!body.isControlOnly || aimsAtControl(count.rule)) count.workAt = Math.min(count.workAt, at);
       });
     } else if (isRecord(hostEvents, body, 'FaultTargetFound')) {
@@ -144,26 +154,25 @@ export class FaultTallies {
     } else if (isRecord(hostEvents, body, 'OutageMet')) {
       update(body.rule, ({ fault }) => noteOutageMet(fault, body.until));
     } else if (isRecord(hostEvents, body, 'LinkOutageMet')) {
-      const first = this.links.getOrInsert(body.link, { ...NO_HITS, hitAt: at });
+      const first = this.links.getOrInsert(body.link, { hitAt: at, workAt: NEVER });
       if (!body.isControlOnly) first.workAt = at;
     } else if (isRecord(hostEvents, body, 'StoreConsulted')) {
       this.consultations.push(at);
-    } else if (usesControlPlane(body)) {
-      this.dependents.add(this.lab.nodes[node]!.name);
-    } else if (body.type === 'RaftMembershipBegan') {
-      this.managers.add(this.lab.nodes[node]!.name);
+    } else if (isRecord(hostEvents, body, 'EndpointMissed')) {
+      this.missedEndpoints.push(this.signOf(node, body.node, body.failedAt, at));
     } else if (isRecord(hostEvents, body, 'FirstWorkloadBegan')) {
       this.firstWorkloadAt = at;
-    } else if (body.type === 'MemberStateChanged' && 'state' in body) {
-      if (body.state === 'suspect') this.suspicions.push(at);
-      if (body.state === 'dead') this.deaths.push(at);
+    } else if (isRecord(gossipEvents, body, 'MemberStateChanged') && ['suspect', 'dead'].includes(body.state)) {
+      this.suspicions.push(this.signOf(node, body.node, at, at));
     }
   }
 
   /** In the order in which they began. */
   all(): FaultTally[] {
-    const links = [...this.links].map(([id, first]): FaultTally => {
-      const parts = [{ kind: 'traffic', rules: [id], ...this.visibleFrom([first], false) }];
+    const links = [...this.links].map(([id, { hitAt, workAt }]): FaultTally => {
+      const suspectedAt = least(this.suspicions.map(({ at }) => at).filter((at) => at >= hitAt));
+      const controlAt = Math.min(workAt, this.firstConsultation(suspectedAt));
+      const parts = [{ kind: 'traffic', rules: [id], hitAt, controlAt, workAt }];
       return { id, isOfLink: true, hits: 0, at: this.firstWorkloadAt, parts, missedTargets: [] };
     });
     const faults = [...this.faults.values()].map((fault) => this.tallyOf(fault));
@@ -175,7 +184,7 @@ export class FaultTallies {
     const isStruck = id.endsWith(STRUCK_SUFFIX);
     const parent = isStruck ? this.counts.get(`${node} ${id.slice(0, -STRUCK_SUFFIX.length)}`) : undefined;
     const fault = parent?.fault ?? this.faultOf(faultIdOf(id), at);
-    const count = { fault, rule, origin: parent?.rule ?? rule, hits: 0, ...NO_HITS };
+    const count = { fault, rule, origin: parent?.rule ?? rule, hits: 0, endedAt: NEVER, ...NO_HITS };
     this.counts.set(`${node} ${id}`, count);
     // The strike after a file call is the hit that its rule has counted.
     if (count.origin === rule || count.origin.effect.kind !== 'after-file-calls') fault.counts.push(count);
@@ -217,36 +226,33 @@ export class FaultTallies {
 
   private partOf(kind: string, counts: readonly Count[]): FaultPart {
     const rules = [...new Set(counts.map(({ rule }) => rule.id))].sort();
-    const concernsContainers = counts.some(({ rule, hitAt }) => hitAt < NEVER && this.liesBetweenDependents(rule));
-    return { kind, rules, ...this.visibleFrom(counts, concernsContainers) };
-  }
-
-  /** Whether each end of the rule has a host whose containers depend on the control plane, or a manager of such. */
-  private liesBetweenDependents({ from, to }: FaultRule): boolean {
-    const matters = (host: string): boolean => this.dependents.has(host) || this.managers.has(host);
-    return this.dependents.size > 0 && [from, to].every((end) => end.length === 0 || end.some(matters));
-  }
-
-  /**
-   * Harm to the control plane shows in a later answer of the swarm's store. It shows in other commands and in workloads
-   * only if it concerns containers. A suspicion changes no table that containers use.
-   */
-  private visibleFrom(
-    counts: readonly FirstHits[],
-    concernsContainers: boolean,
-  ): Pick<FaultPart, 'hitAt' | 'controlAt' | 'workAt'> {
-    const least = (times: readonly SimTime[]): SimTime => times.reduce((a, b) => Math.min(a, b), NEVER);
-    const hitAt = least(counts.map((count) => count.hitAt));
+    const first = (time: keyof FirstHits): SimTime => least(counts.map((count) => count[time]));
+    const heldBackAt = first('heldBackAt');
     const endedAt = counts.reduce((latest, count) => Math.max(latest, count.endedAt), 0);
-    const during = (times: readonly SimTime[]): SimTime[] => times.filter((at) => hitAt <= at && at <= endedAt);
-    const deathAt = least(during(this.deaths));
-    const harmedAt = least([deathAt, ...counts.map((count) => count.controlAt)]);
-    const noticedAt = least([harmedAt, ...during(this.suspicions)]);
-    const consultedAt = least(this.consultations.filter((at) => at >= noticedAt));
-    const workAt = least([...counts.map((count) => count.workAt), concernsContainers ? deathAt : NEVER]);
-    return { hitAt, controlAt: least([workAt, consultedAt, concernsContainers ? harmedAt : NEVER]), workAt };
+    const firstCaused = (signs: readonly Sign[]): SimTime =>
+      least(
+        signs
+          .filter(({ judgedAt }) => heldBackAt <= judgedAt && judgedAt <= endedAt)
+          .filter(({ observer, member }) => counts.some(({ rule }) => isBetween(rule, observer, member)))
+          .map(({ at }) => at),
+      );
+    // Apart from orders and missed endpoints, harm to the control plane shows only in answers of the swarm's store.
+    const consultedAt = this.firstConsultation(Math.min(first('controlAt'), firstCaused(this.suspicions)));
+    const workAt = Math.min(first('workAt'), firstCaused(this.missedEndpoints));
+    return { kind, rules, hitAt: first('hitAt'), controlAt: Math.min(workAt, first('orderAt'), consultedAt), workAt };
+  }
+
+  private firstConsultation(from: SimTime): SimTime {
+    return least(this.consultations.filter((at) => at >= from));
+  }
+
+  private signOf(observer: number, member: number, judgedAt: SimTime, at: SimTime): Sign {
+    const { nodes } = this.lab;
+    return { observer: nodes[observer]!.name, member: nodes[member]!.name, judgedAt, at };
   }
 }
+
+const least = (times: readonly SimTime[]): SimTime => times.reduce((a, b) => Math.min(a, b), NEVER);
 
 /** The key `faults` of a run's summary. */
 export function summariseFaults(tallies: readonly FaultTally[]): { readonly faults?: readonly FaultHits[] } {
@@ -254,13 +260,6 @@ export function summariseFaults(tallies: readonly FaultTally[]): { readonly faul
     isOfLink ? [] : { id, hits, ...(isLowerBound && { isLowerBound }), ...(isControlOnly && { isControlOnly }) },
   );
   return faults.length > 0 ? { faults } : {};
-}
-
-/** A task, a network that spans hosts, or an agent of a network plugin. */
-function usesControlPlane(body: AnyRecord): boolean {
-  if (isRecord(engineEvents, body, 'ContainerCreated')) return swarmServiceOf(body.spec) !== undefined;
-  if (isRecord(engineEvents, body, 'NetworkCreated')) return body.scope !== 'local' && !body.ingress;
-  return body.type === 'AgentRowWritten' || body.type === 'WeaveRouterBegan';
 }
 
 /** A replay's downtimes belong to the same history as its paths. */

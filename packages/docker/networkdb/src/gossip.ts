@@ -219,6 +219,10 @@ export class Gossip {
   /** It counts no more. Which networks the host was on may be forgotten with it. */
   private vanished(node: number, state: MemberState): void {
     const shared = this.sharedWith(node);
+    if (state === 'dead') {
+      const entries = shared.flatMap((network) => [...this.tables.networks.get(network)!.entries.endpoint_table.values()]);
+      this.host.memberFailed?.(node, entries.flatMap((entry) => (entry.node === node && entry.value) || []));
+    }
     this.entries.vanished(node, state === 'left');
     for (const network of shared) this.host.networkChanged(network);
   }

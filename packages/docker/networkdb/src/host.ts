@@ -3,7 +3,7 @@
 import type { Handler, NodeSpec, QuirkName, RandomStream, SimTime, Ticket } from '@netreel/sim';
 import type { GossipEvent } from './events.js';
 import type { GossipMessage } from './messages.js';
-import type { TableEntry } from './tables.js';
+import type { RecordValue, TableEntry } from './tables.js';
 
 export interface GossipHost {
   /** Index of this host. */
@@ -33,6 +33,8 @@ export interface GossipHost {
   entryChanged(network: string, before: TableEntry | undefined, after: TableEntry | undefined): void;
   /** The entries of a network have not changed for a while: who derived something may put it in order. */
   idle?(network: string): void;
+  /** Another host counts as dead from now on, and with it these endpoints on the networks that both are on. */
+  memberFailed?(node: number, endpoints: readonly RecordValue[]): void;
   /** Another host came to a network that this one is on. The same entries count as before. */
   peerJoined(network: string): void;
   /** A host left a network, failed or came back: other entries count. */

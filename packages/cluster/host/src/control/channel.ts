@@ -1,8 +1,10 @@
 // The protocol, port and connection by which each type of control message travels on Docker.
 
+import { pluginMessages } from '@netreel/network-plugins/records';
 import { gossipMessages } from '@netreel/networkdb';
-import { type AnyRecord, SECOND } from '@netreel/sim';
+import { type AnyRecord, SECOND, isRecord } from '@netreel/sim';
 import { CLUSTER_PORT } from '@netreel/swarm';
+import { swarmMessages } from '@netreel/swarm/records';
 
 /** Of memberlist, over UDP and TCP. */
 export const GOSSIP_PORT = 7946;
@@ -66,6 +68,12 @@ export const isSessionCall = (type: string): boolean => type === 'AgentSessionAs
 /** Gossip and heartbeats, which a swarm sends whether or not anything happens. */
 export const isKeepAlive = (body: AnyRecord): boolean =>
   channelOf(body.type).port === GOSSIP_PORT || HEARTBEATS.has(body.type) || ('beat' in body && body.beat === true);
+
+/** What tells a host which containers to run, or where those of a network plugin are. */
+export function isOrder(body: AnyRecord): boolean {
+  if (!isRecord(swarmMessages, body, 'AssignmentsSent')) return Object.hasOwn(pluginMessages, body.type);
+  return body.removed.length > 0 || (body.tasks as readonly unknown[]).length > 0;
+}
 
 /** Workers do not listen, so a swarm's logs go through the sessions that both nodes have with the leader. */
 export const isRelayed = (type: string): boolean => type.startsWith('TaskLogs');

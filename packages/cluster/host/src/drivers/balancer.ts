@@ -19,6 +19,7 @@ import type { OverlayDriver } from './overlay.js';
 /** What libnetwork counts firewall marks from. */
 const FIRST_MARK = 256;
 const GATEWAY_MTU = 1500;
+export const INGRESS_NETNS = 'ingress_sbox';
 /** IPVS stands in for the balancer of the nftables backend, whose connections last as long as their tracked flows. */
 const CONNTRACK_TIMEOUTS = { tcpNs: 5 * 24 * HOUR, tcpFinNs: 2 * MINUTE, udpNs: 2 * MINUTE };
 
@@ -260,6 +261,6 @@ function marksOf({ vip, ports, mark }: LoadBalancer): readonly (readonly [chain:
 
 /** The namespace of a host's balancer on an overlay. */
 export function balancerSandboxOf(network: { readonly id: string; readonly ingress?: boolean }): string {
-  if (network.ingress === true) return 'ingress_sbox';
+  if (network.ingress === true) return INGRESS_NETNS;
   return `lb_${network.id.slice(0, 9)}`;
 }

@@ -2,11 +2,13 @@
 
 import { type AnyRecord, type Draws, FlowDraws, MILLISECOND, type Machine, NEVER, type SimTime,
   assert, hasTrace } from '@netreel/sim';
-import type { Frame } from '@netreel/wire';
+import { type Frame, linkLocalOf } from '@netreel/wire';
+import { Fabric } from '../fabric.js';
 import { SideEffectRecorder } from '../side-effects/recorder.js';
 import { type Fate, type Strike, strikeOf, unharmed } from './fate.js';
 import { Hits } from './hits.js';
-import { type KnownNetwork, isFrom, isOnPath, matcherOf } from './match.js';
+import { LostEndpoints } from './lost-endpoints.js';
+import { type KnownNetwork, isBetween, isFrom, isOnPath, matcherOf } from './match.js';
 import { type MachineEffect, type NameEffect, type TrafficEffect, isAboutTraffic } from './effects/all.js';
 import { type ReplayPlace, isInOutage, replayStrike } from './replay.js';
 import { STRUCK_SUFFIX } from '../records.js';
@@ -72,10 +74,12 @@ export class Faults {
   readonly probedRules = new Set<string>();
   /** Like the rules, it outlasts a loss of power. */
   readonly sideEffects: SideEffectRecorder;
+  readonly lostEndpoints: LostEndpoints;
 
   constructor(private readonly machine: Machine, readonly rules: FaultRules,
     private readonly networks: () => Iterable<KnownNetwork> = () => []) {
     this.sideEffects = new SideEffectRecorder(machine);
+    this.lostEndpoints = new LostEndpoints(machine);
     this.hasBegun = machine.lab.underlay.links?.some(hasTrace) ?? false;
   }
 
@@ -122,12 +126,14 @@ export class Faults {
     else if (traffic.isData) this.probedRules.add(rule.id);
   }
 
-  /** No work waits for the probe of a known neighbour, or for a broadcast's copy to a node that it does not ask for. */
+  /** No work waits for the upkeep of neighbours, or for a broadcast's copy to a node that it does not ask for. */
   isBackgroundArp(traffic: Traffic, receiver: string | undefined): boolean {
-    if (traffic.frame?.isNeighbourProbe === true) return true;
+    if (traffic.frame?.isNeighbourUpkeep === true) return true;
     const asked = receiver === undefined ? undefined : traffic.askedAddress;
-    return asked !== undefined && this.machine.lab.nodes.some(({ name, address }) => address === asked
-      && name !== receiver);
+    if (asked === undefined) return false;
+    const { lab } = this.machine;
+    return Fabric.of(lab).ports.flat().some(({ node, address, address6, mac }) => lab.nodes[node]!.name !== receiver
+      && (asked === address || asked === address6 || asked === linkLocalOf(mac)));
   }
 
   /** Takes an order about faults; false when the input is about something else. */
@@ -157,7 +163,7 @@ export class Faults {
 
   /** Whether a rule is about either direction between two nodes, or about one of the two machines. */
   isAnyBetween(one: string, other: string): boolean {
-    return [...this.rules.values()].some((rule) => isOnPath(rule, one, other) || isOnPath(rule, other, one));
+    return this.rules.size > 0 && this.rules.values().some((rule) => isBetween(rule, one, other));
   }
 
   /** What becomes of a message on the underlay; undefined when no rule is for this path. */
@@ -259,6 +265,7 @@ export class Faults {
       if (isHarmed || fate.delayNs > delayNs || fate.copies.length > copies) this.noteEffect(rule.id);
       if (isHarmed || fate.delayNs - delayNs >= HELD_BACK_NS) {
         each.keptRun = keptRun + 1;
+        each.hits.noteHeldBack();
         this.sideEffects.faults?.noteKept(rule, nodes, each.keptRun);
       }
       if (rule.effect.kind === 'corrupt' && traffic.frame !== undefined) this.onCorrupted?.(traffic.frame);

@@ -8,14 +8,26 @@ import type { FaultRule } from './rule.js';
 /** The count that a node records next after `hits`. */
 export const nextRecordedHits = (hits: number): number => hits + 1 + Math.floor(hits / 4);
 
-/** `work` is all but the control plane's messages, and `control` those of them that are no keep-alives. */
-export type HitKind = 'keep-alive' | 'control' | 'work';
+/**
+ * `work` is all but the control plane's messages. Of those, an `order` is about containers, and `control` is what is
+ * neither that nor a keep-alive.
+ */
+export type HitKind = 'keep-alive' | 'control' | 'order' | 'work';
+
+const FLAGS = {
+  'keep-alive': undefined,
+  'control': 'hasMetControl',
+  'order': 'hasMetOrder',
+  'work': 'hasMetWork',
+} as const;
 
 /** The hits of one rule. */
 export class Hits {
   /** It has met something else than the control plane's messages. */
   hasMetWork = false;
+  private hasMetOrder = false;
   private hasMetControl = false;
+  private hasHeldBack = false;
   private count = 0;
   private recorded = 0;
   private next = 1;
@@ -26,15 +38,25 @@ export class Hits {
   ) {}
 
   add(kind: HitKind): void {
-    const isFirstOfKind = kind === 'work' ? !this.hasMetWork : kind === 'control' && !this.hasMetControl;
-    this.hasMetWork ||= kind === 'work';
-    this.hasMetControl ||= kind === 'control';
-    if (++this.count >= this.next || isFirstOfKind) this.record();
+    const flag = FLAGS[kind];
+    const isFirstOfKind = flag !== undefined && !this[flag];
+    if (isFirstOfKind) this[flag] = true;
+    if (++this.count >= this.next || isFirstOfKind) this.emit();
+  }
+
+  /** The rule has lost a message, or delayed it long enough for a timeout. That matters only until it meets work. */
+  noteHeldBack(): void {
+    if (this.hasHeldBack || this.hasMetWork || this.count === 0) return;
+    this.hasHeldBack = true;
+    this.emit();
   }
 
   record(): void {
-    const { count, recorded, hasMetWork, hasMetControl } = this;
-    if (count === recorded) return;
+    if (this.count > this.recorded) this.emit();
+  }
+
+  private emit(): void {
+    const { count, hasMetWork, hasMetOrder, hasMetControl, hasHeldBack } = this;
     this.recorded = count;
     this.next = nextRecordedHits(count);
     this.machine.emit(
@@ -43,7 +65,9 @@ export class Hits {
         rule: this.rule.id,
         hits: count,
         isControlOnly: !hasMetWork,
-        isKeepAliveOnly: !hasMetWork && !hasMetControl,
+        isKeepAliveOnly: !hasMetWork && !hasMetOrder && !hasMetControl,
+        hasHeldBack,
+        hasMetOrder,
       }),
     );
   }

@@ -94,6 +94,10 @@ export function isOnPath(rule: FaultRule, sender: string, receiver: string): boo
   return isFrom(rule, sender) && (rule.to.length === 0 || rule.to.includes(receiver));
 }
 
+/** In either direction. */
+export const isBetween = (rule: FaultRule, one: string, other: string): boolean =>
+  isOnPath(rule, one, other) || isOnPath(rule, other, one);
+
 /** How many neighbours the rules let a node have. Of several limits the lowest holds. */
 export function neighbourLimit(rules: ReadonlyMap<string, FaultRule>, node: string): number {
   return Math.min(...[...rules.values()].map((rule) =>

@@ -18,7 +18,7 @@ export class NameFaults {
   private readonly remembered = new Map<string, Engine>();
 
   constructor(private readonly host: string, private readonly rules: FaultRules, private readonly engine: Engine,
-    private readonly noteMet: FaultMetObserver) {}
+    private readonly noteMet: FaultMetObserver, private readonly lookedUp: (name: string) => void) {}
 
   /** A fault began: what it makes stale is kept as it is now. */
   began({ id, effect }: FaultRule): void {
@@ -42,6 +42,7 @@ export class NameFaults {
   }
 
   resolve(container: string, name: string, six: boolean): Resolved {
+    this.lookedUp(name);
     const rules = this.rulesFor(container, name);
     const stale = rules.find(({ effect }) => effect.stale);
     const current = this.engine.resolveName(container, name, six);

@@ -10,7 +10,7 @@ export type FaultRules = Map<string, FaultRule>;
 /** Applies an event about faults; false when the event is about something else. */
 export function evolveFaults(rules: FaultRules, event: AnyRecord): boolean {
   if (event.type === 'FaultMet' || event.type === 'FaultStruck' || event.type === 'OutageMet') return true;
-  if (event.type === 'LinkOutageMet' || event.type === 'StoreConsulted') return true;
+  if (event.type === 'LinkOutageMet' || event.type === 'StoreConsulted' || event.type === 'EndpointMissed') return true;
   if (event.type === 'FaultAdded') {
     const rule = ruleOf((event as unknown as { rule: unknown }).rule);
     rules.set(rule.id, rule);

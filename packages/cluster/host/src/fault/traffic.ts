@@ -7,7 +7,7 @@ import {
   ARP, type Address, DNS_PORT, ETHERNET, ETHERTYPE, Frame, IPV4, IPV4_FRAGMENT, IPV6, NDP_TYPE, PROTOCOL, TCP, TCP_FLAG,
   UDP, VXLAN, VXLAN_PORT, checkIpv4, checkIpv6, ipv4HeaderBytes, read16, read32, readIpv6, readVni, walkHeaders,
 } from '@netreel/wire';
-import { GOSSIP_PORT, channelOf, isKeepAlive } from '../control/channel.js';
+import { GOSSIP_PORT, channelOf, isKeepAlive, isOrder } from '../control/channel.js';
 import { overlayMessages } from '../messages.js';
 import type { HitKind } from './hits.js';
 import { underlayMessages } from '../records.js';
@@ -36,6 +36,7 @@ export interface Packet {
 }
 
 const VLAN_TAG_BYTES = 4;
+const SOLICITATION = { TARGET: 8, LENGTH: 24 };
 const FRAGMENT_HEADER = { OFFSET: 2, LENGTH: 8, offsetMask: 0xfff8 };
 const PROTOCOL_NAMES: Readonly<Record<number, ProtocolName>> =
   { [PROTOCOL.tcp]: 'tcp', [PROTOCOL.udp]: 'udp', [PROTOCOL.icmp]: 'icmp', [PROTOCOL.icmpv6]: 'icmp' };
@@ -61,6 +62,7 @@ export class Traffic {
   /** The packets of a control message count as keep-alives, since the message itself has met the rules. */
   get hitKind(): HitKind {
     if (this.frame !== undefined) return this.isData ? 'work' : 'keep-alive';
+    if (isOrder(this.body)) return 'order';
     return isKeepAlive(this.body) ? 'keep-alive' : 'control';
   }
 
@@ -69,12 +71,17 @@ export class Traffic {
     return this.frame === undefined ? hashText(this.kind) | 0 : drawKeyOf(this.frame, this.tunnelPort);
   }
 
-  /** The target address of a frame of ARP. */
-  get askedAddress(): number | undefined {
+  /** The target address of a frame of ARP, or of a neighbour solicitation. */
+  get askedAddress(): Address | undefined {
     const { frame } = this;
     if (frame === undefined || frame.length < ETHERNET.LENGTH + ARP.LENGTH) return undefined;
-    const isArp = read16(frame.buffer, frame.start + ETHERNET.TYPE) === ETHERTYPE.arp;
-    return isArp ? read32(frame.buffer, frame.start + ETHERNET.LENGTH + ARP.TARGET_IP) : undefined;
+    const { buffer, start, end } = frame;
+    const type = read16(buffer, start + ETHERNET.TYPE);
+    if (type === ETHERTYPE.arp) return read32(buffer, start + ETHERNET.LENGTH + ARP.TARGET_IP);
+    const { protocol, at = end } = (type === ETHERTYPE.ipv6 && payloadOf6(buffer, start + ETHERNET.LENGTH, end)) || {};
+    const isSolicitation = protocol === PROTOCOL.icmpv6 && end - at >= SOLICITATION.LENGTH
+      && buffer[at] === NDP_TYPE.solicitation;
+    return isSolicitation ? readIpv6(buffer, at + SOLICITATION.TARGET) : undefined;
   }
 
   /** Whether it only tells where a name, a neighbour or a member is. */

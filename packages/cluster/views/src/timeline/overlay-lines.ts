@@ -75,6 +75,7 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   OutageMet: ({ rule }) => `traffic meets an outage of fault ${String(rule)}`,
   LinkOutageMet: ({ link }) => `traffic meets an outage of ${String(link)}`,
   StoreConsulted: () => "a call of the swarm's store has ended",
+  EndpointMissed: ({ node }, names) => `work asks for what has lost an endpoint with ${names.otherNode(node)}`,
   FaultStruck: ({ rule, detail }) => `fault ${String(rule)} ${String(detail)}`,
   LeaderAsked: ({ fault, group }) => `fault ${String(fault)} asks for the leader of ${String(group)}`,
   LeaderReported: ({ fault, group, leader, members }) => `fault ${String(fault)}: ${leader === ''

@@ -41,7 +41,7 @@ const KINDS: readonly (readonly [string, RegExp])[] = [
   ['filter', /^(Table|Chain|Policy|Rule|Flow)/],
   ['socket', /^(Socket|Tcp)/],
   ['cpu', /^CpuCharged$/],
-  ['side-effect', /^(SideEffect|FaultMet|(Link)?OutageMet|StoreConsulted)/],
+  ['side-effect', /^(SideEffect|FaultMet|(Link)?OutageMet|StoreConsulted|EndpointMissed)/],
 ];
 
 /** What a reader can ask for; `message` is what nodes tell each other, `other` what has no kind of its own. */

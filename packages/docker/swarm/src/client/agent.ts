@@ -27,7 +27,7 @@ export interface StoreClientHost {
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
   send(target: number, message: StoreAsked): void;
-  /** A call has its answer, or has timed out. */
+  /** A call for a client of the engine has its answer, or has timed out. */
   onSettled?(): void;
 }
 
@@ -45,6 +45,7 @@ interface Waiting {
 export class StoreClientAgent {
   private readonly waiting = new Map<number, Waiting>();
   private lastRequest: number;
+  private isForClient = false;
   /** The leader by the last answer; undefined for the first manager of the list. */
   private leader: number | undefined;
   private readonly resend: Handler<Waiting> = { fire: (waiting) => this.patienceShrinks(waiting) };
@@ -90,6 +91,25 @@ export class StoreClientAgent {
     return this.conversation(operation, body, target) as Operation<StoreAnswer<T>>;
   }
 
+  /** Marks the calls of a request to the engine, unlike those that the node makes for its tasks. */
+  forClient<T>(request: Operation<T>): Operation<T> {
+    const marked: Operation<T> = {
+      next: (value) => {
+        const outer = this.isForClient;
+        this.isForClient = true;
+        try {
+          return request.next(value);
+        } finally {
+          this.isForClient = outer;
+        }
+      },
+      return: (value) => request.return(value),
+      throw: (error) => request.throw(error),
+      [Symbol.iterator]: () => marked,
+    };
+    return marked;
+  }
+
   /** Other managers count from now on. */
   forgetLeader(): void {
     this.leader = undefined;
@@ -97,6 +117,7 @@ export class StoreClientAgent {
 
   private *conversation(operation: string, body: Json, only: number | undefined): Operation<StoreAnswer<Json>> {
     const request = ++this.lastRequest;
+    const { isForClient } = this;
     try {
       const answer = yield* suspended<StoreAnswer<Json>>((resume) => {
         const waiting: Waiting = { message: { type: 'StoreAsked', request, operation, body }, only, resume, resends: 0,
@@ -104,7 +125,7 @@ export class StoreClientAgent {
         this.waiting.set(request, waiting);
         this.transmit(waiting);
       });
-      this.host.onSettled?.();
+      if (isForClient) this.host.onSettled?.();
       return answer;
     } finally {
       // Reached early when the operation is abandoned: then nothing waits any more.

@@ -62,13 +62,13 @@ export class Arp {
 
   /** RFC 5227 section 2.3: tells everybody on `link` who has `address`, for instance after it moved here. */
   announce(link: LinkRow, device: Device, address: Ipv4): void {
-    this.send(link, device, ARP_OPERATION.request, BROADCAST_MAC, address, 0, address, false);
+    this.send(link, device, ARP_OPERATION.request, BROADCAST_MAC, address, 0, address, true);
   }
 
   private send(link: LinkRow, device: Device, operation: number, target: Mac, senderIp: Ipv4, targetMac: Mac,
-    targetIp: Ipv4, isProbe: boolean): void {
+    targetIp: Ipv4, isUpkeep: boolean): void {
     const frame = this.core.pool.take(ETHERNET.LENGTH + ARP.LENGTH);
-    frame.isNeighbourProbe = isProbe;
+    frame.isNeighbourUpkeep = isUpkeep;
     writeEthernetHeader(frame.buffer, frame.start, target, link.mac, ETHERTYPE.arp);
     writeArp(frame.buffer, frame.start + ETHERNET.LENGTH, operation, link.mac, senderIp, targetMac, targetIp);
     device.transmit(frame);

@@ -36,7 +36,7 @@ export class NeighbourDiscovery {
       return this.core.drop(placeOf(device.row), 'bad-ndp', frame);
     }
     this.core.pool.release(frame);
-    if (read.packet.kind === 'solicitation') this.solicited(read.packet, source, device);
+    if (read.packet.kind === 'solicitation') this.solicited(read.packet, source, device, !isMulticastIpv6(target));
     else this.advertised(read.packet, device);
   }
 
@@ -52,22 +52,22 @@ export class NeighbourDiscovery {
     const everybody = mac === BROADCAST_MAC;
     const target = everybody ? solicitedNodeOf(address) : address;
     this.send(link, device, source, target, everybody ? groupMacOf6(target) : mac,
-      question(address, link.mac));
+      question(address, link.mac), !everybody);
   }
 
   /** RFC 4862 section 5.4.2: asks who has `address`, on behalf of nobody. */
   probe(link: LinkRow, device: Device, address: Ipv6): void {
     const target = solicitedNodeOf(address);
-    this.send(link, device, IPV6_UNSPECIFIED, target, groupMacOf6(target), question(address, 0));
+    this.send(link, device, IPV6_UNSPECIFIED, target, groupMacOf6(target), question(address, 0), true);
   }
 
   /** Section 7.2.6: tells all nodes that `address` is at this link's MAC. */
   advertise(link: LinkRow, device: Device, address: Ipv6): void {
-    this.answer(link, device, address, IPV6_ALL_NODES, BROADCAST_MAC, false);
+    this.answer(link, device, address, IPV6_ALL_NODES, BROADCAST_MAC, false, true);
   }
 
   /** Section 7.2.3. */
-  private solicited({ target, mac }: NdpPacket, source: Ipv6, device: Device): void {
+  private solicited({ target, mac }: NdpPacket, source: Ipv6, device: Device, isProbe: boolean): void {
     const { row } = device;
     const held = row.addresses6.find(({ address }) => address === target);
     if (held !== undefined && held.state === 'tentative' && !held.nodad) {
@@ -76,10 +76,10 @@ export class NeighbourDiscovery {
       return;
     }
     if (!this.routes.isLocal(inZone(target, row.index))) return;
-    if (source === IPV6_UNSPECIFIED) return this.answer(row, device, target, IPV6_ALL_NODES, BROADCAST_MAC, false);
+    if (source === IPV6_UNSPECIFIED) return this.advertise(row, device, target);
     if (mac !== 0) this.neighbours!.learn(row, device, source, mac, false, true, true);
     const asker = mac !== 0 ? mac : row.neighbours6.get(source)?.mac ?? 0;
-    if (asker !== 0) this.answer(row, device, target, source, asker, true);
+    if (asker !== 0) this.answer(row, device, target, source, asker, true, isProbe);
   }
 
   /** Section 7.2.5. */
@@ -101,19 +101,23 @@ export class NeighbourDiscovery {
     this.neighbours!.learn(row, device, target, mac, solicited, false, true);
   }
 
-  private answer(link: LinkRow, device: Device, target: Ipv6, to: Ipv6, mac: Mac, solicited: boolean): void {
+  private answer(link: LinkRow, device: Device, target: Ipv6, to: Ipv6, mac: Mac, solicited: boolean,
+    isUpkeep: boolean): void {
     this.send(link, device, target, to, mac === BROADCAST_MAC ? groupMacOf6(to) : mac, { kind: 'advertisement', target,
-      mac: link.mac, router: this.routes.forwarding(), solicited, override: true });
+      mac: link.mac, router: this.routes.forwarding(), solicited, override: true }, isUpkeep);
   }
 
-  private send(link: LinkRow, device: Device, source: Ipv6, target: Ipv6, mac: Mac, packet: NdpPacket): void {
-    this.transmit(link, device, source, target, mac, encodeNdp(packet));
+  private send(link: LinkRow, device: Device, source: Ipv6, target: Ipv6, mac: Mac, packet: NdpPacket,
+    isUpkeep: boolean): void {
+    this.transmit(link, device, source, target, mac, encodeNdp(packet), isUpkeep);
   }
 
   /** Sends a message of neighbour or router discovery. */
-  transmit(link: LinkRow, device: Device, source: Ipv6, target: Ipv6, mac: Mac, message: Icmpv6Packet): void {
+  transmit(link: LinkRow, device: Device, source: Ipv6, target: Ipv6, mac: Mac, message: Icmpv6Packet,
+    isUpkeep = true): void {
     const { type, code, rest, data } = message;
     const frame = this.output.packet(IPV6.LENGTH + ICMPV6.LENGTH + data.length);
+    frame.isNeighbourUpkeep = isUpkeep;
     const at = frame.start + IPV6.LENGTH;
     frame.buffer.set(data, at + ICMPV6.LENGTH);
     writeIcmpv6Header(frame.buffer, at, frame.end, type, code, rest, withoutZone(source), target);
