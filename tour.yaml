@@ -3,6 +3,7 @@
 name: tour
 seed: 7
 hosts: { host1: {}, host2: {}, host3: {} }
+coordinator: true  # the overlay service joins the hosts, in place of a swarm
 underlay: { latency: 200us, bandwidth: 10Gbit }
 
 steps:

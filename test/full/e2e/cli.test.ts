@@ -46,8 +46,7 @@ describe('run', () => {
       frames: expect.any(Number) as number, history: expect.stringMatching(/^sha256:[0-9a-f]{64}$/) as string,
       faults: [{ id: 'fault-1', hits: expect.any(Number) as number }],
       checks: expect.any(Array) as object[], measures: expect.any(Array) as object[],
-      steps: expect.any(Array) as object[],
-      caveats: [expect.objectContaining({ detail: expect.stringContaining('overlay networks only in a swarm') })] });
+      steps: expect.any(Array) as object[] });
     expect(tour.checks[0]).toEqual({ name: expect.any(String) as string, held: true, detail: '' });
   });
 

@@ -25,6 +25,7 @@ it('a run in one process is exported, and replayed elsewhere with the same histo
 
 it('the tour measures, explains the connection that it has broken, and leads to examples', async () => {
   const { status, stdout } = await call('tour', '--mode', 'embedded');
+  expect(stdout).not.toMatch(/^(!|output )/m);
   expect(stdout).toMatch(/✗ box1 cannot ping container1.*\n +since .*network disconnect[^]*box1 then gets through/);
   expect(stdout).toMatch(/ping-on-a-bridge +40 µs \(n=2\)\n.*ping-between-hosts +440 µs \(n=3\)/);
   const examples = stdout.match(/examples\/(experiments|rules|incident)[\w./-]*/g)!;

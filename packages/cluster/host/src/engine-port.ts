@@ -81,6 +81,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     plugin: (driver) => dockerd.plugins.find(driver),
     overlayPeers: (network) => overlayPeers(tables.gossip, network),
     overlayTasks: (network) => overlayTasks(tables, network),
+    hasChosenCoordinator: hasSetting(lab, 'coordinator'),
     hasQuirk: (quirk) => !isFixed(lab, quirk, dockerd.profile()),
     isSandboxClosing: (network) => dockerd.overlay.isClosing(network),
     ...(isFixed(lab, 'sync-answers-mixed-up') ? {} : { untilCompared: (network: string) => gossip.compared(network) }),

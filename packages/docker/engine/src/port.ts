@@ -49,6 +49,8 @@ export interface EnginePort {
   startTimeNs?(container: string): number;
   /** The host's ephemeral ports as the daemon read them when it started; absent: Linux's defaults. */
   ephemeralPorts?(): { readonly first: number; readonly last: number; isReserved: (port: number) => boolean };
+  /** The lab has asked for the overlay service in place of a swarm. */
+  readonly hasChosenCoordinator?: boolean;
   /** Whether this lab has a bug of Docker; absent: none. */
   hasQuirk?(name: QuirkName): boolean;
   /** The monotonic clock. Events carry its moments; the tables hold them as the wall clock showed them. */

@@ -227,7 +227,7 @@ export function knownOf(hosts: readonly string[], outside: OutsideShape = {}): K
 /** The scenario that stands in `source`; `seed`, where given, stands in for its own. */
 export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const mistakes = new Mistakes();
-  const shape = withImpliedKeys(source, shapeOf(source, mistakes));
+  const shape = withImpliedKeys(shapeOf(source, mistakes));
   // In the order of the file: the first one gets the first address.
   const hosts = Object.keys(shape.hosts);
   const images = mistakes.attempt(() => labImagesOf(source, shape));

@@ -162,8 +162,6 @@ export const scenarioShape = z.strictObject({
     earliest: date.describe('The date, unless the Compose project\'s images or a shared certificate are newer'),
   })).optional()
     .describe('Date and time at 0s, in UTC unless a zone is given, or { earliest: DATE } (default: 2024-01-01)'),
-  coordinator: flag.default(true).describe('Whether overlay networks span hosts without a swarm. With false, hosts '
-    + 'share them only after docker swarm join, as real engines do (default: true, but false with swarm or stack)'),
   behaviour: behaviour.optional()
     .describe('Known Docker bugs to simulate: faithful (all), fixed (none) or by name (default: the engine\'s own)'),
   gossip: gossipShape.optional().describe('Settings of the gossip protocol'),

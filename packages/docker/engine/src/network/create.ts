@@ -131,7 +131,8 @@ function* createInSwarm(core: EngineCore, spec: NetworkSpec): Operation<CreatedN
     ...(spec.driver === 'overlay' ? overlaySettings(core, spec) : localSettings(spec)), labels: spec.labels }));
   if (isRefusal(answer)) return answer;
   const { has, release } = core.port.profile();
-  if (has('no-outside-store') && core.port.swarm.membership().role === '' && !(SPREAD_BRIDGE_LABEL in spec.labels)) {
+  const lacksSwarm = core.port.swarm.membership().role === '' && core.port.hasChosenCoordinator !== true;
+  if (has('no-outside-store') && lacksSwarm && !(SPREAD_BRIDGE_LABEL in spec.labels)) {
     reportCaveat(['coordinator-as-swarm', String(release)], { subject: `network ${spec.name}` });
   }
   gatewayBridge(core);

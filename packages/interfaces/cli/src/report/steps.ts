@@ -59,7 +59,8 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
       write(`${mark} ${styled('dim', `${place} ${at}`)}  ${visible(headline(result))}${remark}\n`);
       const shows = step.kind === 'command' && !(held && step.brief === true);
       const { lines, leftOut } = shows ? shown(result) : { lines: [], leftOut: 0 };
-      isCut ||= leftOut > 0;
+      // The output of a step that has met its expectation is seldom looked for.
+      isCut ||= leftOut > 0 && !(held && 'expect' in step && step.expect !== undefined);
       for (const line of lines) write(`      ${styled('dim', line)}\n`);
       for (const complaint of complaintsBeside(lines.join('\n'), result)) write(`      ${styled('red', complaint)}\n`);
       if (!held) printed.set(result.index + 1, result);

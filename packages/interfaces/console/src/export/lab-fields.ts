@@ -65,7 +65,7 @@ export const LAB_FIELDS: Fields = {
   diskSpeed: { what: 'the speed of the disks' },
   serviceTimes: { what: 'the service times' },
   settings: {
-    what: 'the settings of pulls and disks',
+    what: 'the settings of pulls, disks and the overlay service',
     meaning: (lab) => LAB_SETTINGS.filter((name) => hasSetting(lab, name)),
     keys: (_, lab) =>
       Object.fromEntries(LAB_SETTINGS.filter((name) => hasSetting(lab, name)).map((name) => [name, true])),
@@ -147,7 +147,7 @@ export function topologyKeys({ nodes, underlay, shortcuts }: LabSpec): Keys {
               { ...(!isUsual && addressKeys(host)), engine: host.engine, cores: host.cores },
             ]),
           ),
-    'coordinator': nodes.some(({ kind }) => kind === 'overlay'),
+    ...(!nodes.some(({ kind }) => kind === 'overlay') && { coordinator: false }),
     'host-names': hosts.every(({ isUnnamed }) => isUnnamed) ? false : undefined,
     'outside-host': nodes.find(({ isOutside }) => isOutside)?.isOutside,
     'underlay': {

@@ -101,11 +101,6 @@ export interface LabOptions {
         /** The date, unless the Compose project's images or a shared certificate are newer. */
         readonly earliest: string;
       };
-  /**
-   * Whether overlay networks span hosts without a swarm. With false, hosts share them only after docker swarm
-   * join, as real engines do (default: true, but false with swarm or stack).
-   */
-  readonly coordinator?: boolean;
   /** Known Docker bugs to simulate: faithful (all), fixed (none) or by name (default: the engine's own). */
   readonly behaviour?:
     | 'faithful'
@@ -139,6 +134,11 @@ export interface LabOptions {
     /** How fast a disk writes, such as 100MB/s (default: no limit). */
     readonly rate?: string;
   };
+  /**
+   * Whether the overlay service joins hosts without a swarm. With false, hosts share overlay networks only
+   * after docker swarm join, as real engines do (default: true, with a caveat, but false with swarm or stack).
+   */
+  readonly coordinator?: boolean;
   /** The pull of an image takes no time (default: false). */
   readonly instantPulls?: boolean;
   /** Only the sync of a folder saves its names, as POSIX allows (default: false, as on ext4). */

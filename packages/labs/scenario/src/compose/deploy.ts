@@ -52,7 +52,7 @@ export function deploy(
   shape: ScenarioShape,
   images: LabImages | undefined,
 ): Deployed | undefined {
-  const { compose, coordinator } = shape;
+  const { compose, coordinator = true } = shape;
   if (compose === undefined) return undefined;
   const snapshot = firstVersionOf(source, shape);
   const hosts = Object.keys(shape.hosts);

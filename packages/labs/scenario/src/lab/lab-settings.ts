@@ -5,6 +5,12 @@ import { flag } from '../values.js';
 import type { ScenarioShape } from '../shape.js';
 
 export const settingKeys = {
+  'coordinator': flag
+    .optional()
+    .describe(
+      'Whether the overlay service joins hosts without a swarm. With false, hosts share overlay networks only after '
+        + 'docker swarm join, as real engines do (default: true, with a caveat, but false with swarm or stack)',
+    ),
   'instant-pulls': flag
     .optional()
     .describe('The pull of an image takes no time (default: true with measure, unless a step pulls)'),

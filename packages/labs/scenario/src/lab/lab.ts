@@ -29,7 +29,7 @@ const interfaceOf = (name: string, address: number, { prefix }: Subnet): Interfa
   ({ name, address, prefix, mac: macOf(address) });
 
 export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
-  if (shape.coordinator && Object.keys(shape.hosts).length > COORDINATED_HOSTS_MAX) {
+  if (shape.coordinator !== false && Object.keys(shape.hosts).length > COORDINATED_HOSTS_MAX) {
     throw source.error(['hosts'], `more than ${COORDINATED_HOSTS_MAX} hosts need coordinator: false`);
   }
   if (shape.antithesis === true && shape.assertions === false) {
@@ -117,7 +117,7 @@ class Topology {
     const [first, ...others] = plan.subnets as [Subnet, ...Subnet[]];
     const router = this.node('router', 'router', plan.gatewayOf(first),
       others.map((subnet, place) => interfaceOf(`eth${place + 1}`, plan.gatewayOf(subnet), subnet)));
-    const coordinator = shape.coordinator
+    const coordinator = shape.coordinator !== false
       ? [this.node('overlay', 'overlay', plan.assignLowest(['hosts'], first, 'the overlay service'), [])] : [];
     const { latency, bandwidth, mtu, subnet6 } = shape.underlay;
     const sites = new SiteReader(this.source, shape, hosts, plan.subnets, this.declared).read();

@@ -10,14 +10,10 @@ import { votersOf, swarmSteps } from '../swarm/form.js';
 import { swarmShape } from '../swarm/shape.js';
 
 /** A new lab has an engine. A stack implies a swarm, and a swarm implies that there is no coordinator. */
-export function withImpliedKeys(source: ScenarioSource, given: ScenarioShape): ScenarioShape {
+export function withImpliedKeys(given: ScenarioShape): ScenarioShape {
   const shape = { ...given, engine: given.engine ?? (given.api ? engineOfApi(given.api) : DEFAULT_ENGINE) };
   if ((shape.swarm ?? shape.stack) === undefined) return shape;
-  return {
-    ...(shape.stack && { swarm: swarmShape.parse({}) }),
-    ...shape,
-    coordinator: 'coordinator' in (source.value as object) && shape.coordinator,
-  };
+  return { ...(shape.stack && { swarm: swarmShape.parse({}) }), ...shape, coordinator: shape.coordinator ?? false };
 }
 
 export function setUpOf(
