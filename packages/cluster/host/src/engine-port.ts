@@ -26,8 +26,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     profile: () => dockerd.profile(),
     nameServer: gatewayOf(lab, index),
     measuredCores: (host = name) => measuredCores(lab, host),
-    isLive: lab.isLive,
-    isClone: lab.clone !== undefined,
+    ...labFacts(lab),
     get settings() { return tables.engine.settings ?? lab.nodes[index]!.daemon; },
     now: () => machine.now(),
     clockStepNs: () => tables.wallClock.stepNs,
@@ -42,8 +41,6 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     },
     usage: (container) => dockerd.usageOf(container),
     isUsedUp: (resource) => isUsedUp(dockerd.ground, resource),
-    diskKind: hasSetting(lab, 'strict-disk') ? 'strict' : 'ext4',
-    hasInstantPulls: hasSetting(lab, 'instant-pulls'),
     turnDelayNs: (container) => turnDelayNs(dockerd.ground, tables.engine.containers.get(container)!),
     startTimeNs: (container) => startTimeNs(dockerd.ground, tables.engine.containers.get(container)!),
     ephemeralPorts: () => {
@@ -81,13 +78,22 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     plugin: (driver) => dockerd.plugins.find(driver),
     overlayPeers: (network) => overlayPeers(tables.gossip, network),
     overlayTasks: (network) => overlayTasks(tables, network),
-    hasChosenCoordinator: hasSetting(lab, 'coordinator'),
     hasQuirk: (quirk) => !isFixed(lab, quirk, dockerd.profile()),
     isSandboxClosing: (network) => dockerd.overlay.isClosing(network),
     ...(isFixed(lab, 'sync-answers-mixed-up') ? {} : { untilCompared: (network: string) => gossip.compared(network) }),
     store: swarm.client,
     swarm: swarm.engineClient(),
   };
+}
+
+function labFacts(lab: LabSpec) {
+  return {
+    isLive: lab.isLive,
+    isClone: lab.clone !== undefined,
+    diskKind: hasSetting(lab, 'strict-disk') ? 'strict' : 'ext4',
+    hasInstantPulls: hasSetting(lab, 'instant-pulls'),
+    hasChosenCoordinator: hasSetting(lab, 'coordinator'),
+  } as const;
 }
 
 /** Whether a fault took all ports of the host, or all addresses of a network. The engine asks when it needs one. */

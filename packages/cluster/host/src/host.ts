@@ -3,8 +3,7 @@
 import type { ApiRequest } from '@netreel/docker-api';
 import { type Engine, findContainer, isRefusal, isRunning, nextHostPorts } from '@netreel/engine';
 import { Kernel, type KernelEvent, type ListeningSocket, UnixListeners, reopen, restoreKernel } from '@netreel/kernel';
-import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES,
-  gossipMessages } from '@netreel/networkdb';
+import { Gossip, type GossipMessage, gossipMessages } from '@netreel/networkdb';
 import type { SwarmMessage } from '@netreel/swarm';
 import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
 import { type ProcessTable, Processes } from '@netreel/process';
@@ -34,6 +33,7 @@ import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
 import { isFrom, neighbourLimit } from './fault/match.js';
 import { FoundTargets } from './fault/targets.js';
+import { gossipPort } from './gossip-port.js';
 import type { Guests } from './guests.js';
 import { kernelPort } from './kernel-port.js';
 import { Nics } from './nics.js';
@@ -124,7 +124,7 @@ export class HostNode implements Behaviour {
     this.faults.onChanged = this.uplink.shortcuts.onObstaclesChanged = () => this.calm.trouble();
     this.faults.onAdded = (rule) => this.workloads.addLoad(rule);
     this.swarm = this.swarmSide(life);
-    this.gossip = this.gossipOf(life);
+    this.gossip = new Gossip(gossipPort(machine, life, this, this.calm), this.tables.gossip);
     this.calm.onTrouble = () => this.gossip.troubled();
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.ports = new PublishedPorts(tellOutside);
@@ -372,31 +372,5 @@ export class HostNode implements Behaviour {
       readLogs: (asked) => this.dockerd.logs.read(asked),
       heardOfLogs: (source, message) => this.dockerd.logs.onMessage(source, message),
     });
-  }
-
-  private gossipOf(life: MachinePart): Gossip {
-    const { machine } = this;
-    const { lab } = machine;
-    return new Gossip({
-      now: () => life.now(),
-      schedule: (at, handler, argument) => life.schedule(at, handler, argument),
-      cancel: (ticket) => life.cancel(ticket),
-      random: (purpose) => machine.random(purpose),
-      emit: (event: GossipEvent) => machine.emit(event),
-      entryChanged: (network, before, after) => this.dockerd.reactor.entryChanged(network, before, after),
-      memberFailed: (node, endpoints) => this.faults.lostEndpoints.hostFailed(node, endpoints),
-      idle: (network) => this.dockerd.reactor.settled(network),
-      peerJoined: (network) => this.dockerd.reactor.peerJoined(network),
-      networkChanged: (network) => this.dockerd.reactor.networkChanged(network),
-      isFaultFree: () => this.calm.isFaultFree(),
-      isWithoutFaults: () => this.calm.isWithoutFaults(),
-      send: (target, message) => this.network.messenger.send(target, message),
-      isFixed: (quirk) => isFixed(lab, quirk, this.profile()),
-      managers: () => this.tables.swarm.member.managers,
-      node: machine.index,
-      nodes: lab.nodes,
-      largestSyncBytes: lab.largestSyncBytes ?? SYNC_MAX_BYTES,
-      syncEveryNs: lab.syncEveryNs,
-    }, this.tables.gossip);
   }
 }

@@ -220,7 +220,8 @@ export class Gossip {
   private vanished(node: number, state: MemberState): void {
     const shared = this.sharedWith(node);
     if (state === 'dead') {
-      const entries = shared.flatMap((network) => [...this.tables.networks.get(network)!.entries.endpoint_table.values()]);
+      const { networks } = this.tables;
+      const entries = shared.flatMap((network) => [...networks.get(network)!.entries.endpoint_table.values()]);
       this.host.memberFailed?.(node, entries.flatMap((entry) => (entry.node === node && entry.value) || []));
     }
     this.entries.vanished(node, state === 'left');

@@ -25,3 +25,4 @@ export {
 export type { GossipNetworkRow, GossipTables, Live, RecordValue, TableEntry, TableName } from './tables.js';
 export { VtepIndex, peerEntryOf } from './tunnel/vtep-index.js';
 export { derivedRows, tunnelEndOf } from './tunnel/rows.js';
+export type { GossipHost } from './host.js';
