@@ -16,6 +16,11 @@ describe('sizes', () => {
     expect(wordsOf('README.md')).toBeLessThan(1400);
   });
 
+  it('the manual has at most 105,000 words, so a new page needs a cut elsewhere', () => {
+    const pages = files.filter((path) => path.startsWith('docs/') && path.endsWith('.md'));
+    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(105_000);
+  });
+
   it('a guide has at most 1,500 words', () => {
     expectNone(files.filter((path) => GUIDE.test(path) && wordsOf(path) > 1500)
       .map((path) => `${path}: ${wordsOf(path)} words; keep one worked case, and move rules to docs/reference`));
