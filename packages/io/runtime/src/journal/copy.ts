@@ -96,7 +96,7 @@ export async function copyCommits(source: Journal, target: Journal, run: string,
 /** The commits of `nodes` in the order in which their windows begin. */
 export async function* commitsInOrder(journal: Journal, run: string, nodes: readonly string[],
   options: { readonly upTo?: SimTime; readonly payloadBytes?: number } = {}): AsyncGenerator<NodeCommit> {
-  const merge = await CommitMerge.open(nodes.map((node) => journal.read(run, node, options)));
+  await using merge = await CommitMerge.open(nodes.map((node) => journal.read(run, node, options)));
   for (; merge.next !== undefined; await merge.advance()) {
     const { number, from, bytes } = merge.next;
     yield { node: nodes[merge.place]!, number, from, bytes };

@@ -3,7 +3,7 @@
 import { Heap } from '@netreel/sim';
 import type { StoredCommit } from './journal.js';
 
-export class CommitMerge {
+export class CommitMerge implements AsyncDisposable {
   private readonly heap = new Heap();
   private readonly heads: StoredCommit[] = [];
 
@@ -11,7 +11,12 @@ export class CommitMerge {
 
   static async open(histories: readonly AsyncIterable<StoredCommit>[]): Promise<CommitMerge> {
     const merge = new CommitMerge(histories.map((history) => history[Symbol.asyncIterator]()));
-    await Promise.all(histories.map((_, place) => merge.read(place)));
+    try {
+      await Promise.all(histories.map((_, place) => merge.read(place)));
+    } catch (error) {
+      await merge[Symbol.asyncDispose]();
+      throw error;
+    }
     return merge;
   }
 
@@ -29,6 +34,11 @@ export class CommitMerge {
     const { place } = this;
     this.heap.drop();
     return this.read(place);
+  }
+
+  /** A history that is not read to its end holds its file open. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.histories.map((history) => history.return?.()));
   }
 
   private async read(place: number): Promise<void> {

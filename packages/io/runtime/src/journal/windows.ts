@@ -20,7 +20,7 @@ export type RecordedWindow = readonly RecordedCommit[];
 export async function* recordedWindows(journal: Journal, run: string, { nodes }: LabSpec,
   upTo?: SimTime, payloadBytes = 0, afterNumbers: readonly number[] = []): AsyncGenerator<RecordedWindow> {
   const options = upTo === undefined ? { payloadBytes } : { upTo, payloadBytes };
-  const merge = await CommitMerge.open(nodes.map(({ name }, node) =>
+  await using merge = await CommitMerge.open(nodes.map(({ name }, node) =>
     journal.read(run, name, { ...options, afterNumber: afterNumbers[node] ?? 0 })));
   while (merge.next !== undefined) {
     const { from } = merge.next;

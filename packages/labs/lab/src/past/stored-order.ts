@@ -23,7 +23,7 @@ export async function* commitsFrom(journal: Journal, run: string, names: readonl
     return;
   }
   const upTo = await consistentCut(journal, run, wanted.map((node) => names[node]!));
-  const merge = await CommitMerge.open(wanted.map((node) =>
+  await using merge = await CommitMerge.open(wanted.map((node) =>
     journal.read(run, names[node]!, { afterNumber: start.numbers[node]!, upTo })));
   for (; merge.next !== undefined; await merge.advance()) {
     yield { ...merge.next, node: names[wanted[merge.place]!]!, end: 0 };

@@ -71,3 +71,22 @@ it.each(Object.keys(READERS))('%s finds no difference in a run that grows while 
   expect(await READERS[reader]!(await growing(8, 2))).toBeUndefined();
   expect(await READERS[reader]!(await growing(10, 7))).toBeUndefined();
 });
+
+it('a reader that stops early ends the reading of each history', async () => {
+  const journal = await growing(commits.length, 0);
+  const read = journal.read.bind(journal);
+  const open = new Set<string>();
+  journal.read = async function* (run, node, options) {
+    open.add(node);
+    try {
+      yield* read(run, node, options);
+    } finally {
+      open.delete(node);
+    }
+  };
+  const windows = recordedWindows(journal, RUN, lab);
+  await windows.next();
+  expect(open).toContain('host2');
+  await windows.return(undefined);
+  expect([...open]).toEqual([]);
+});
