@@ -52,6 +52,11 @@ describe('from a tarball', () => {
     expect(run(place, COMMAND, ['verify', 'last'])).toContain('every one equal');
   });
 
+  it("writes a run's page from the library", () => {
+    run(place, 'node', ['-e', "require('netreel').runScenario('ping.yaml', { html: 'ping.html' })"]);
+    expect(readFileSync(join(place, 'ping.html'), 'utf8')).toContain('<script type="text/plain" id="data">');
+  });
+
   const [redis, nats] = [findServer('redis'), findServer('nats')];
   (redis === undefined || nats === undefined ? it.skip : it)('repeats that run over several processes', () => {
     expect(

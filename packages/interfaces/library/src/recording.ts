@@ -2,7 +2,7 @@
 // process keeps the newest ones, so that a thousand tests leave no thousand files.
 
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import {
   type Closed,
   MeasuredHistory,
@@ -17,7 +17,7 @@ import {
   pathsOf,
   unmarkOwnRun,
 } from '@netreel/lab';
-import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
+import { type Journal, type RunManifest, bundle, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { type UndecidedCheck, summariseCaveats, summariseFaults, verdictOfChecks } from '@netreel/views';
 import { warn } from './options.js';
@@ -25,13 +25,16 @@ import { warn } from './options.js';
 /** Recordings without a failure that a process leaves. */
 const KEPT_MOST = 20;
 
+/** The installation, which has the scripts of pages. */
+const ROOT = bundle === undefined ? resolve(__dirname, '../../../..') : resolve(bundle.folder, '..');
+
 const SUBJECTS_SHOWN = 3;
 
 /** Those of this process, oldest first. */
 const kept: { readonly paths: Paths; readonly run: string }[] = [];
 
 /** Where commands that are called in this folder look for runs, too. */
-export const nearestPlaces = (): Paths => pathsOf(process.cwd(), process.env, process.cwd());
+export const nearestPlaces = (): Paths => ({ ...pathsOf(process.cwd(), process.env, process.cwd()), root: ROOT });
 
 export class Recording {
   /** What failed in the lab, and was not expected to. */
