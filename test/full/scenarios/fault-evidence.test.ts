@@ -216,6 +216,19 @@ describe("a fault that meets only a swarm's own messages", () => {
     expect(await doubtsOf({ hosts: 3, swarm: true, steps })).toEqual([like(/met only messages of the control plane/)]);
   });
 
+  it('is sound if a suspicion runs out after its end, and a name is missed', async () => {
+    const steps = [
+      { host1: 'docker network create -d overlay --attachable net' },
+      { host1: 'docker run -dit --name one --network net busybox' },
+      { host2: 'docker run -dit --name two --network net busybox' },
+      { wait: '5s' },
+      { fault: { partition: [['host1'], ['host2']], for: '4900ms' } },
+      { wait: '8s' },
+      { host1: 'docker exec one ping -c 1 -W 1 two' },
+    ];
+    expect(await doubtsOf({ swarm: true, engine: '28', steps })).toEqual([]);
+  });
+
   it('is not excused by the suspicion that another fault has caused', async () => {
     const steps = [{ fault: { ...lag, id: 'lag' } }, { wait: '3s' }, { fault: cut(5) }, { wait: '9s' }];
     expect(await doubtsOf({ hosts: 3, swarm: true, steps: [...steps, { host1: 'docker node ls' }] })).toEqual([

@@ -70,7 +70,13 @@ const SUBJECTS_MAX = 100;
 const GROUPS_MAX = 1000;
 /** For one node. The last span then covers all later ones. */
 const SPANS_MAX = 100;
-const TYPES: ReadonlySet<string> = new Set(['CaveatReported', 'DoubtArrived', 'LeaderReported', ...FAULT_RECORDS]);
+const TYPES: ReadonlySet<string> = new Set([
+  'CaveatReported',
+  'DoubtArrived',
+  'LeaderReported',
+  'ContainerCreated',
+  ...FAULT_RECORDS,
+]);
 
 /** Follows a history. The result does not depend on the order in which the nodes are read. */
 export class CaveatCollector {

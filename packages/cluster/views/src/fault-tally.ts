@@ -80,11 +80,11 @@ const NO_HITS: Readonly<FirstHits> = {
   workAt: NEVER,
 };
 
-/** The gossip of `observer` has found `member` silent at `judgedAt`, which had a consequence at `at`. */
+/** The gossip of `observer` has begun to suspect `member` at `suspectedAt`, which had a consequence at `at`. */
 interface Sign {
   readonly observer: string;
   readonly member: string;
-  readonly judgedAt: SimTime;
+  readonly suspectedAt: SimTime;
   readonly at: SimTime;
 }
 
@@ -121,6 +121,10 @@ export class FaultTallies {
   /** By node and rule: the latest. */
   private readonly counts = new Map<string, Count>();
   private readonly suspicions: Sign[] = [];
+  /** By observer and member. */
+  private readonly suspectedSince = new Map<string, SimTime>();
+  /** By observer, member and time: when the suspicion began. It may run out after the fault that caused it. */
+  private readonly deaths = new Map<string, SimTime>();
   private readonly missedEndpoints: Sign[] = [];
   /** When a host has had an answer from the swarm's store. */
   private readonly consultations: SimTime[] = [];
@@ -159,12 +163,21 @@ export class FaultTallies {
     } else if (isRecord(hostEvents, body, 'StoreConsulted')) {
       this.consultations.push(at);
     } else if (isRecord(hostEvents, body, 'EndpointMissed')) {
-      this.missedEndpoints.push(this.signOf(node, body.node, body.failedAt, at));
+      const suspectedAt = this.deaths.get(`${node} ${body.node} ${body.failedAt}`) ?? body.failedAt;
+      this.missedEndpoints.push(this.signOf(node, body.node, suspectedAt, at));
     } else if (isRecord(hostEvents, body, 'FirstWorkloadBegan')) {
       this.firstWorkloadAt = at;
-    } else if (isRecord(gossipEvents, body, 'MemberStateChanged') && ['suspect', 'dead'].includes(body.state)) {
-      this.suspicions.push(this.signOf(node, body.node, at, at));
+    } else if (isRecord(gossipEvents, body, 'MemberStateChanged')) {
+      this.memberChanged(node, body.node, body.state, at);
     }
+  }
+
+  private memberChanged(observer: number, member: number, state: string, at: SimTime): void {
+    const key = `${observer} ${member}`;
+    if (state !== 'suspect' && state !== 'dead') return void this.suspectedSince.delete(key);
+    const since = this.suspectedSince.getOrInsert(key, at);
+    if (since === at) this.suspicions.push(this.signOf(observer, member, at, at));
+    if (state === 'dead') this.deaths.set(`${key} ${at}`, since);
   }
 
   /** In the order in which they began. */
@@ -232,7 +245,7 @@ export class FaultTallies {
     const firstCaused = (signs: readonly Sign[]): SimTime =>
       least(
         signs
-          .filter(({ judgedAt }) => heldBackAt <= judgedAt && judgedAt <= endedAt)
+          .filter(({ suspectedAt }) => heldBackAt <= suspectedAt && suspectedAt <= endedAt)
           .filter(({ observer, member }) => counts.some(({ rule }) => isBetween(rule, observer, member)))
           .map(({ at }) => at),
       );
@@ -246,9 +259,9 @@ export class FaultTallies {
     return least(this.consultations.filter((at) => at >= from));
   }
 
-  private signOf(observer: number, member: number, judgedAt: SimTime, at: SimTime): Sign {
+  private signOf(observer: number, member: number, suspectedAt: SimTime, at: SimTime): Sign {
     const { nodes } = this.lab;
-    return { observer: nodes[observer]!.name, member: nodes[member]!.name, judgedAt, at };
+    return { observer: nodes[observer]!.name, member: nodes[member]!.name, suspectedAt, at };
   }
 }
 
