@@ -17,6 +17,7 @@ import {
   SHARE_AXIS,
   TIME_AXIS,
   latencyAxis,
+  thinnedPoints,
 } from './plot/plot.js';
 import { tailPlot } from './plot/tail.js';
 import { stackedUnderReplays } from './replay-plots.js';
@@ -134,35 +135,40 @@ function workloadTable({ figures: all }: WorkloadSeries): string {
   );
 }
 
+type Take = 'p50' | 'p99' | 'rate' | 'failures';
+
 function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly Band[]): Plot[] {
-  const { from, intervalNs, distribution } = series;
+  const { from, distribution } = series;
   const { name, sent, answered, failures, latencySeconds } = series.figures;
-  const each = `in each ${writeQuantity(intervalNs / SECOND, 's')}`;
-  const timeOf = (place: number): number => (from + place * intervalNs) / SECOND;
-  const steps = (values: WorkloadSeries['rate']): Point[] =>
-    values.flatMap((value, place) => [place, place + 1].map((edge): Point => [timeOf(edge), value]));
-  const asMeasures = (unit: string, ...takes: readonly ('p50' | 'p99' | 'rate' | 'failures')[]): SweepRow => ({
+  const intervalOf = (take: Take): number => (take === 'failures' ? series.failureIntervalNs : series.intervalNs);
+  const each = (take: Take): string => `in each ${writeQuantity(intervalOf(take) / SECOND, 's')}`;
+  const timeOf = (take: Take, place: number): number => (from + place * intervalOf(take)) / SECOND;
+  const steps = (take: Take): readonly Point[] =>
+    thinnedPoints(
+      series[take].flatMap((value, place) => [place, place + 1].map((edge): Point => [timeOf(take, edge), value])),
+    );
+  const asMeasures = (unit: string, ...takes: readonly Take[]): SweepRow => ({
     ...run,
     measures: takes.map((take) => ({
       name: `${name} ${take}`,
       unit,
-      series: series[take].flatMap((value, place): Sample[] => (value === null ? [] : [[timeOf(place), value]])),
+      series: series[take].flatMap((value, place): Sample[] => (value === null ? [] : [[timeOf(take, place), value]])),
       ...(unit === 's' && { leftOut: failures, outOf: sent }),
     })),
   });
   const counts: Plot[] = [
     {
       title: `${name}: rate`,
-      subtitle: `answers ${each}`,
+      subtitle: `answers ${each('rate')}`,
       y: { label: 'answers', unit: '1/s' },
-      ...overTime([{ name: '', points: steps(series.rate) }], faults),
+      ...overTime([{ name: '', points: steps('rate') }], faults),
       ...beside(asMeasures('1/s', 'rate')),
     },
     {
       title: `${name}: failures`,
-      subtitle: `of the requests sent ${each}`,
+      subtitle: `of the requests due ${each('failures')}`,
       y: { label: 'failed requests', unit: '' },
-      ...overTime([{ name: '', points: steps(series.failures), isFailure: true }], faults),
+      ...overTime([{ name: '', points: steps('failures'), isFailure: true }], faults),
       ...beside(asMeasures('', 'failures')),
     },
   ];
@@ -187,10 +193,10 @@ function workloadPlots(run: SweepRow, series: WorkloadSeries, faults: readonly B
   return [
     {
       title: `${name}: latency`,
-      subtitle: `of the requests sent ${each}`,
+      subtitle: `of the requests sent ${each('p50')}`,
       y: latency,
       ...overTime(
-        (['p50', 'p99'] as const).map((rank) => ({ name: rank, points: steps(series[rank]) })),
+        (['p50', 'p99'] as const).map((rank) => ({ name: rank, points: steps(rank) })),
         faults,
       ),
       notes,

@@ -79,7 +79,7 @@ export class Requests {
   /** `at` is when an answer was complete, and `since` when its request was due. */
   readonly answers: readonly (Timed & { readonly since: number })[];
   /** As the check `availability` counts: a client that waits in vain fails once for each round that it misses. */
-  private readonly rounds: readonly Request[];
+  readonly rounds: readonly Request[];
   /** With random arrivals it begins before the first request. */
   readonly sending: Span;
   /** The time of sending, moved by the least latency. No answer can be expected outside it. */

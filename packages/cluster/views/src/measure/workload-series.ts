@@ -1,7 +1,9 @@
-// A workload over time, for plots. Each value is what a measure finds in one interval.
+// A workload over time, for plots and lanes. Its intervals lie on the whole seconds of the run, by which the check
+// `availability` counts.
 
-import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { Sample, WorkloadFigures } from './measurement.js';
+import { type Span, within } from './meter.js';
 import { Requests } from './requests.js';
 import { sharesOf, tailSharesOf, withTail } from './statistics.js';
 
@@ -10,7 +12,7 @@ type Values = readonly (number | null)[];
 
 export interface WorkloadSeries {
   readonly figures: WorkloadFigures;
-  /** The start of the first interval. */
+  /** The start of the first interval: a whole second. */
   readonly from: SimTime;
   readonly intervalNs: number;
   /** Latencies in seconds. */
@@ -18,12 +20,14 @@ export interface WorkloadSeries {
   readonly p99: Values;
   /** Answers a second, shown earlier by the least latency. */
   readonly rate: Values;
-  readonly failures: Values;
+  /** As the check counts them, so also a short or a slow workload has them by the second. */
+  readonly failures: readonly number[];
+  readonly failureIntervalNs: number;
   /** Latencies, each with the percentage of answers that took no longer. */
   readonly distribution: readonly Sample[];
 }
 
-const INTERVALS_MAX = 300;
+const INTERVALS_MAX = 3600;
 const INTERVALS_MS = [10, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000, 60_000, 300_000, 3_600_000];
 const RANKS_MAX = 400;
 
@@ -31,20 +35,30 @@ const RANKS_MAX = 400;
 export function workloadSeries(name: string, output: string): WorkloadSeries | undefined {
   const requests = Requests.read(output);
   if (!(requests instanceof Requests)) return undefined;
-  const take = (figure: string, from: SimTime, until: SimTime): number | null => {
-    const reading = requests.readout(figure).read({ from, until });
-    return 'value' in reading ? reading.value : null;
+  const { sent, rounds, sending } = requests;
+  const from = sending.from - (sending.from % SECOND);
+  // Clients that wait in vain send nothing more, but their rounds go on.
+  const last = Math.max(sent.at(-1)!.at, rounds.at(-1)!.at);
+  const gapNs = (sent.at(-1)!.at - sending.from || SECOND) / Math.max(1, sent.length - 1);
+  const intervalNs = intervalFor(last - sending.from || SECOND, gapNs);
+  const failureIntervalNs = roundInterval(Math.max(SECOND, (last - sending.from) / INTERVALS_MAX));
+  const spans = (lengthNs: number): Span[] =>
+    Array.from({ length: Math.floor((last - from) / lengthNs) + 1 }, (_, place) => ({
+      from: from + place * lengthNs,
+      until: from + (place + 1) * lengthNs,
+    }));
+  const values = (figure: string, moved = (at: SimTime): SimTime => at): Values => {
+    const readout = requests.readout(figure);
+    return spans(intervalNs).map((span) => {
+      const reading = readout.read({ from: moved(span.from), until: moved(span.until) });
+      return 'value' in reading ? reading.value : null;
+    });
   };
-  const { sent, sending } = requests;
-  const [from, last] = [sending.from, sent.at(-1)!.at];
-  const intervalNs = intervalFor(last - from || SECOND, sent.length, requests.isDrawn);
-  let count = Math.floor((last - from) / intervalNs) + 1;
-  // Clients that wait in vain send nothing more, but their workload has not ended.
-  while (count < 2 * INTERVALS_MAX && take('availability', from + count * intervalNs, NEVER) !== null) count++;
-  const starts = Array.from({ length: count }, (_, place) => from + place * intervalNs);
-  const values = (figure: string): Values => starts.map((start) => take(figure, start, start + intervalNs));
-  // Answers begin later than requests. A partial interval would show a wrong rate.
-  const lagNs = requests.readout('rate').extent!.from - from;
+  // Intervals hold unequally many requests of a steady workload. Measured from request to request, its rate is steady.
+  const isSteady = !requests.isDrawn && Number.isInteger(gapNs);
+  const nextDue = (at: SimTime): SimTime =>
+    isSteady ? sending.from + Math.ceil((at - sending.from) / gapNs) * gapNs : at;
+  const lagNs = requests.readout('rate').extent!.from - sending.from;
   const latencies = sent.flatMap(({ latencyNs }) => (latencyNs === undefined ? [] : latencyNs / SECOND));
   return {
     figures: requests.figures(name),
@@ -52,17 +66,19 @@ export function workloadSeries(name: string, output: string): WorkloadSeries | u
     intervalNs,
     p50: values('p50'),
     p99: values('p99'),
-    rate: starts.map((start) => take('rate', start + lagNs, start + lagNs + intervalNs)),
-    failures: values('failures'),
+    rate: values('rate', (at) => nextDue(at) + lagNs),
+    failures: spans(failureIntervalNs).map(
+      (span) => within(rounds, span).filter(({ latencyNs }) => latencyNs === undefined).length,
+    ),
+    failureIntervalNs,
     distribution: withTail(sharesOf(latencies, RANKS_MAX), tailSharesOf(latencies, RANKS_MAX)),
   };
 }
 
-/** Whole seconds hold equally many requests of most workloads, so only a short one gets shorter intervals. */
-function intervalFor(spanNs: number, requests: number, isDrawn: boolean): number {
-  const gapNs = spanNs / Math.max(1, requests - 1);
-  const leastNs = Math.max(spanNs / INTERVALS_MAX, gapNs, Math.min(SECOND, Math.max(spanNs / 10, 10 * gapNs)));
-  const roundNs = INTERVALS_MS.map((ms) => ms * MILLISECOND).find((ns) => ns >= leastNs) ?? Math.ceil(leastNs);
-  // A steady workload gets a multiple of its own interval, or its rate would seem to vary.
-  return !isDrawn && Number.isInteger(gapNs) && gapNs > 0 ? Math.round(roundNs / gapNs) * gapNs : roundNs;
-}
+/** A second, unless the workload is very long, very short, or sends less often. */
+const intervalFor = (spanNs: number, gapNs: number): number =>
+  roundInterval(Math.max(spanNs / INTERVALS_MAX, gapNs, Math.min(SECOND, Math.max(spanNs / 10, 10 * gapNs))));
+
+/** It divides a second, or is a multiple of one. */
+const roundInterval = (leastNs: number): number =>
+  INTERVALS_MS.map((ms) => ms * MILLISECOND).find((ns) => ns >= leastNs) ?? Math.ceil(leastNs / SECOND) * SECOND;

@@ -45,24 +45,18 @@ export const replayed = computed<readonly Source[]>(() =>
 );
 
 function ofWorkload(workload: RecordedWorkload): Source {
-  const { seconds } = workload;
-  const curve = (name: string, colour: string, of: typeof seconds | typeof workload, values: typeof workload.rate) => ({
+  const { from, p50, p99, rate, failures, failureIntervalNs } = workload;
+  const curve = (name: string, colour: string, values: typeof rate, intervalNs = workload.intervalNs): Curve => ({
     name,
     colour,
-    steps: [...values, null].map((value, place): Step => [of.from + place * of.intervalNs, value]),
+    steps: [...values, null].map((value, place): Step => [from + place * intervalNs, value]),
   });
-  // A short workload has latencies of parts of a second.
-  const ranks = workload.intervalNs <= seconds.intervalNs / 2 ? workload : seconds;
   return {
     name: workloadName(workload),
     lanes: [
-      {
-        name: t('latency'),
-        unit: 's',
-        curves: [curve('p99', 'warn', ranks, ranks.p99), curve('p50', 'accent', ranks, ranks.p50)],
-      },
-      { name: t('answers'), unit: '1/s', curves: [curve(t('answers'), 'good', workload, workload.rate)] },
-      { name: t('failures'), unit: '', curves: [curve(t('failures'), 'bad', seconds, seconds.failures)] },
+      { name: t('latency'), unit: 's', curves: [curve('p99', 'warn', p99), curve('p50', 'accent', p50)] },
+      { name: t('answers'), unit: '1/s', curves: [curve(t('answers'), 'good', rate)] },
+      { name: t('failures'), unit: '', curves: [curve(t('failures'), 'bad', failures, failureIntervalNs)] },
     ],
   };
 }

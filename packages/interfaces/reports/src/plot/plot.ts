@@ -95,7 +95,6 @@ const THINNED_GROUPS = 200;
 
 export const thinned = (series: readonly Sample[]): readonly Point[] => thinnedSteps(withGaps(series));
 
-/** Of a long series, the ends, the extremes and a gap of each group of neighbours, so that no peak is lost. */
 export function thinnedSteps(steps: readonly Point[]): readonly Point[] {
   // A value holds until the next sample, or until its gap begins.
   const samples = steps.flatMap(([at, value], place, all): Point[] =>
@@ -106,6 +105,11 @@ export function thinnedSteps(steps: readonly Point[]): readonly Point[] {
         ]
       : [[at, value]],
   );
+  return thinnedPoints(samples);
+}
+
+/** Of a long series, the ends, the extremes and a gap of each group of neighbours, so that no peak is lost. */
+export function thinnedPoints(samples: readonly Point[]): readonly Point[] {
   const size = Math.ceil(samples.length / THINNED_GROUPS);
   if (size <= 4) return samples;
   return Array.from({ length: Math.ceil(samples.length / size) }).flatMap((_, place) => {

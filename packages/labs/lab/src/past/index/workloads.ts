@@ -2,21 +2,12 @@
 
 import { hostEvents, hostInputs } from '@netreel/host/records';
 import { type AnyRecord, type SimTime, isRecordIn } from '@netreel/sim';
-import {
-  type Placed,
-  type WorkloadSeconds,
-  type WorkloadSeries,
-  readLoad,
-  requestLog,
-  workloadSeconds,
-  workloadSeries,
-} from '@netreel/views';
+import { type Placed, type WorkloadSeries, requestLog, workloadSeries } from '@netreel/views';
 
 export interface RecordedWorkload extends WorkloadSeries {
   readonly node: number;
   /** Empty if the host itself sent the requests. */
   readonly container: string;
-  readonly seconds: WorkloadSeconds;
   /** The first of the failed requests. `at` is when one was due. */
   readonly failed: readonly { readonly at: SimTime; readonly reason: string }[];
 }
@@ -50,7 +41,7 @@ export function noteWorkload({ ended, calls }: WorkloadsState, { node, record }:
     const series = workloadSeries('', output);
     if (series === undefined) return;
     const failed = series.figures.failures > 0 ? failedIn(output) : [];
-    ended.push({ ...series, node, container, seconds: workloadSeconds(readLoad(output)!), failed });
+    ended.push({ ...series, node, container, failed });
   } catch {
     // A typed line can pipe the output through any other program.
   }
