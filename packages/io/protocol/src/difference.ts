@@ -16,18 +16,22 @@ const FIELDS_MAX = 5;
 const CHARACTERS_BEFORE = 24;
 const CHARACTERS_SHOWN = 80;
 
-/** The first few differing fields; none if the records are equal. Of records of two types only the type is named. */
+/**
+ * The first few differing fields; none if the records are equal. Of records of two types only the type is named.
+ * `mask` gets the fields before they are compared and cut.
+ */
 export function recordDifferences(
   first: HistoryRecord,
   second: HistoryRecord,
   shapes: Shapes,
   names: NodeNames,
+  mask = (fields: Json): Json => fields,
 ): FieldDifference[] {
   const types = { first: first.body.type, second: second.body.type };
   if (types.first !== types.second) return [{ field: 'type', ...types }];
   const [one, other] = [first, second].map((record) => {
     const { body, ...head } = recordToJson(record, shapes, names);
-    return { ...(body as object), record: head };
+    return { ...(mask(body!) as object), record: head };
   });
   return fieldDifferences(one, other);
 }

@@ -7,7 +7,7 @@ export { controlMessages, controlCodec } from './control.js';
 export type { ClientOrder, ControlMessage } from './control.js';
 export { chainHash, genesisHash, historyHash, withoutPayloads } from './chain.js';
 export type { ChainHash } from './chain.js';
-export { describeRecord, recordToJson } from './describe.js';
+export { type NodeNames, describeRecord, recordToJson } from './describe.js';
 export { type FieldDifference, excerpts, fieldDifferences, recordDifferences } from './difference.js';
 export { bundleFlaw, bundleHead, contentHash } from './bundle.js';
 // Bundles that this process holds, for all who live or read runs.

@@ -49,6 +49,7 @@ export type { EventLine } from './past/index/line-writer.js';
 export type { PictureChange, PictureItem } from './past/index/overview.js';
 export { RunIndex, STORED_KINDS } from './past/index/run-index.js';
 export { partingsOf } from './reexecute/parting.js';
+export { maskedDifferences, withoutStreams } from './past/masked-records.js';
 export { arrow, fieldLine, outcomeDifferences } from './past/outcome-differences.js';
 export { storedFiles } from './past/stored-files.js';
 export { manifestOf, mustBeNode } from './past/manifest.js';

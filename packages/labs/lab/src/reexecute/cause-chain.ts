@@ -5,6 +5,7 @@ import { type HistoryRecord, type LabSpec, isFrameRecord, isRecord } from '@netr
 import { LabFold, Names, type Placed, tellRecord } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
+import { maskedFields } from '../past/masked-records.js';
 import { recordsInOrder } from '../past/records.js';
 import type { Seeker } from '../past/seek.js';
 import { restoredFramesOf } from './restored-frames.js';
@@ -68,7 +69,7 @@ export async function linkOf(lab: LabSpec, seeker: Seeker, { node, record }: Pla
   if (isFrameRecord(record)) return { node, record, text: tellRecord(record, new Names(new LabFold(lab, []), node)) };
   const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
   const { fold } = await seeker.tablesAt(record.at, wanted);
-  return { node, record, text: tellRecord(record, new Names(fold, node)) };
+  return { node, record, text: tellRecord(maskedFields(record), new Names(fold, node)) };
 }
 
 /** The last record of the chain, which ends early if it has more than so many frames. */

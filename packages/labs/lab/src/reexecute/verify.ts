@@ -3,7 +3,7 @@
 
 import { NodeMaker } from '@netreel/host';
 import { type CutOffs, labGuests } from '@netreel/guests';
-import { type FieldDifference, FrameBlock, describeRecord, genesisHash, historyCodec, historyHash, recordDifferences,
+import { type FieldDifference, FrameBlock, describeRecord, genesisHash, historyCodec, historyHash,
   withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
   cutAt, mayStayUnstored, recordedWindows } from '@netreel/runtime';
@@ -14,6 +14,7 @@ import { machineFor } from '../machine.js';
 import { mustBeSameArchitecture } from './architecture.js';
 import { bringImages } from '../past/images.js';
 import { manifestOf } from '../past/manifest.js';
+import { maskedDifferences, maskedFields } from '../past/masked-records.js';
 import { mustHavePrograms, cutOffsFor } from './recorded-inputs.js';
 
 /** The first record at which both executions differ. */
@@ -251,12 +252,12 @@ function inputsOf(window: RecordedWindow): readonly Order[] {
 function firstDifference(names: readonly string[], node: number, recorded: Commit | undefined,
   again: Commit | undefined): Difference {
   const line = (record: HistoryRecord | undefined): string =>
-    (record === undefined ? '' : describeRecord(record, historyCodec, names));
+    (record === undefined ? '' : describeRecord(maskedFields(record), historyCodec, names));
   const length = Math.max(recorded?.records.length ?? 0, again?.records.length ?? 0);
   for (let index = 0; index < length; index++) {
     const was = recorded?.records[index];
     const is = again?.records[index];
-    const fields = was && is ? recordDifferences(was, is, historyCodec, names) : [];
+    const fields = was && is ? maskedDifferences(was, is, names) : [];
     if (was && is && fields.length === 0) continue;
     return { node: names[node]!, at: (was ?? is)!.at, sequence: (was ?? is)!.sequence, recorded: line(was),
       again: line(is), fields };

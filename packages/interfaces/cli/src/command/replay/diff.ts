@@ -1,11 +1,11 @@
 // netreel diff: where two recorded runs part, node by node; the earliest place of all, why, and what follows from it.
 
-import { historyCodec, historyHash, recordDifferences } from '@netreel/protocol';
+import { historyHash } from '@netreel/protocol';
 import { type HistoryRecord, formatTime } from '@netreel/sim';
 import { Consequences, type Parting, earliest } from '@netreel/views';
 import { EXIT } from '@netreel/errors';
 import { RestoreError, openRun, wholeRecords, partingsOf, type JournalChoice, withRun, causeChain,
-  fieldLine } from '@netreel/lab';
+  fieldLine, maskedDifferences } from '@netreel/lab';
 import { type ComparedRun, differenceLines } from '../../report/differences.js';
 import type { CommandContext } from '../context.js';
 
@@ -35,7 +35,7 @@ export async function diffCommand(context: CommandContext, first: string, second
 /** A line of the timeline shows only some fields of its record. */
 function fieldsText({ first, second }: Parting, names: readonly string[]): string {
   if (first === undefined || second === undefined || first.body.type !== second.body.type) return '';
-  const fields = recordDifferences(first, second, historyCodec, names);
+  const fields = maskedDifferences(first, second, names);
   return fields.length === 0 ? 'the records are equal, and the windows around them differ\n'
     : `the two ${first.body.type} records differ in:\n${fields.map((each) => `  ${fieldLine(each)}\n`).join('')}`;
 }

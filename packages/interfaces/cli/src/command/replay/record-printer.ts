@@ -1,19 +1,16 @@
 // Prints records as they are stored, for `events` and `tail`. A secret can be cut anywhere between two packets, so a
 // run that has any shows no payloads.
 
+import { withoutStreams } from '@netreel/lab';
 import { describeRecord, historyCodec, recordToJson } from '@netreel/protocol';
-import { outputMask, withoutSentInput } from '@netreel/share';
+import { outputMask } from '@netreel/share';
 import type { HistoryRecord } from '@netreel/sim';
-import { type Placed, withoutPayload } from '@netreel/views';
+import type { Placed } from '@netreel/views';
 import type { CommandContext } from '../context.js';
 
 const KEYWORD_FIELDS = ['node', 'target', 'type'];
 
-function bare({ node, record }: Placed): Placed {
-  const headers = withoutPayload(record);
-  const body = withoutSentInput(headers.body);
-  return { node, record: body === headers.body ? headers : { ...headers, body } };
-}
+const bare = ({ node, record }: Placed): Placed => ({ node, record: withoutStreams(record) });
 
 export class RecordPrinter {
   /** Whether payloads are left out. */
