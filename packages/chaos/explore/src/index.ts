@@ -12,6 +12,7 @@ export { Search, type SearchHost, type SearchState } from './search.js';
 export { type RecordedRunObserver, SearchLog, withRecordedRun } from './search-log.js';
 export { type FindingRecord, type SearchRecord, listSearches, readSearch } from './search-record.js';
 export { SearchedScenario, withLongerWait } from './searched-scenario.js';
+export { storedFinding } from './stored-finding.js';
 export { STRATEGIES, type StrategyName } from './strategies/shares.js';
 export type { CoverageSummary } from './coverage.js';
 export type { PropertySummary } from './properties.js';

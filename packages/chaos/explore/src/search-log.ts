@@ -4,12 +4,13 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { FileLock } from '@netreel/errors';
 import { type Outcome, type Paths, runAndRecord } from '@netreel/lab';
-import { sharing } from '@netreel/share';
+import { type ReportRedaction, sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
 import { TIMED_OUT, unnumberedNameOf } from '@netreel/trials';
 import type { StepResult } from '@netreel/world';
 import { type FindingRecord, type SearchRecord, lockSearch, writeSearch } from './search-record.js';
+import { storedFinding } from './stored-finding.js';
 
 /** Progress is written at most this often. */
 const INTERVAL_MS = 1000;
@@ -29,11 +30,12 @@ export class SearchLog {
   constructor(
     private readonly home: string,
     private readonly subject: Pick<SearchRecord, 'name' | 'file' | 'seed' | 'runsWanted'>,
+    private readonly redaction: ReportRedaction,
     private readonly progress: () => Progress,
   ) {}
 
   add(finding: FindingRecord): void {
-    this.findings.push(finding);
+    this.findings.push(storedFinding(finding, this.redaction));
     this.write('running');
   }
 
@@ -54,7 +56,7 @@ export class SearchLog {
       pid: process.pid,
       startedAt,
       updatedAt: new Date().toISOString(),
-      ...this.progress(),
+      ...this.redaction.mask(this.progress()),
       findings,
     });
     if (state !== 'running') this.lock?.release();

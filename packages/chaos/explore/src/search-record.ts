@@ -61,6 +61,8 @@ export interface FindingRecord extends FailureJson {
   readonly scenario: string;
   /** That text with its paths counted from the searched file's folder; absent if it is the same. */
   readonly movedScenario?: string;
+  /** Whether that text has a secret. Absent in the searches of releases up to 0.11.0, which are not masked. */
+  readonly hasSecrets?: boolean;
   /** A recorded run of that scenario. Absent with `--no-record`; the run may have been removed since. */
   readonly recordedRun?: string;
   /** The same schedule lacks the failure without the setting `strict-disk`. */

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { GeneratedFiles, makeFolder } from '@netreel/errors';
-import { type SearchRecord, listSearches, readSearch } from '@netreel/explore';
+import { type FindingRecord, type SearchRecord, listSearches, readSearch, storedFinding } from '@netreel/explore';
 import { scenarioValues } from '@netreel/scenario';
 import { outputMask } from '@netreel/share';
 import type { CommandResult } from './api.js';
@@ -12,6 +12,9 @@ import { maskedSearch } from './masked-search.js';
 import { type ApiRequest, HttpError, type Route } from './route.js';
 
 const SEARCHES_MAX = 20;
+
+/** By search and name. A page asks every second, and a finding never changes. */
+const migrated = new Map<string, FindingRecord>();
 
 export const SEARCH_ROUTES: readonly Route[] = [
   {
@@ -34,8 +37,19 @@ export const SEARCH_ROUTES: readonly Route[] = [
 ];
 
 function withoutSecrets(search: SearchRecord): SearchRecord {
-  for (const { scenario } of search.findings) outputMask.learnFrom(scenarioValues(scenario));
-  return maskedSearch(search, outputMask);
+  if (!outputMask.isOpen) return search;
+  const findings = search.findings.map((finding) =>
+    finding.hasSecrets === undefined
+      ? migrated.getOrInsertComputed(`${search.id} ${finding.name}`, () => migrate(finding))
+      : finding,
+  );
+  return maskedSearch({ ...search, findings }, outputMask);
+}
+
+/** Of an earlier release's finding only the secrets are known that its scenario shows. */
+function migrate(finding: FindingRecord): FindingRecord {
+  outputMask.learnFrom(scenarioValues(finding.scenario));
+  return storedFinding(finding, outputMask);
 }
 
 function runFinding({ source: { paths }, parameters, body, signal }: ApiRequest): Promise<CommandResult> {

@@ -92,13 +92,18 @@ class RunningSearch {
     this.search = search;
     this.log =
       stored
-      && new SearchLog(context.paths.home, { name: stored.name, file: stored.file, seed, runsWanted }, () => {
-        const { coverage, tried, properties, caveats, undecided } = search;
-        const { runsPerSecond } = pace;
-        // Workers may have made runs behind the first failure, which do not count.
-        const runs = this.hasEnded ? search.runs : pace.runs;
-        return { runs, runsPerSecond, coverage, tried, properties, caveats, undecided: undecided.summary };
-      });
+      && new SearchLog(
+        context.paths.home,
+        { name: stored.name, file: stored.file, seed, runsWanted },
+        redaction,
+        () => {
+          const { coverage, tried, properties, caveats, undecided } = search;
+          const { runsPerSecond } = pace;
+          // Workers may have made runs behind the first failure, which do not count.
+          const runs = this.hasEnded ? search.runs : pace.runs;
+          return { runs, runsPerSecond, coverage, tried, properties, caveats, undecided: undecided.summary };
+        },
+      );
   }
 
   private get isInterrupted(): boolean {
