@@ -6,7 +6,8 @@ import { hostEvents, hostInputs } from '@netreel/host/records';
 import { type HistoryRecord, type LabSpec, NEVER, type SimTime, isRecord } from '@netreel/sim';
 import { CommandResults, type RecordedCommand } from '@netreel/views';
 import { type Known, dockerWords } from './docker-words.js';
-import { type Input, curlLine, dockerLine, inputLine } from './shell-line.js';
+import { ExecEnds } from './exec-ends.js';
+import { CTRL_D, type Input, curlLine, dockerLine, hasControlKeys, inputLine } from './shell-line.js';
 import { ShellLog } from './shell-log.js';
 
 export interface LoggedCommand {
@@ -37,8 +38,8 @@ interface Entry {
   readonly container?: string;
   /** Of a line that was typed. */
   readonly result?: RecordedCommand;
-  /** The id of the exec that it started. */
-  readonly exec?: string;
+  /** The exec that it started, with the name that its container had. */
+  readonly exec?: { readonly id: string; readonly container: string };
 }
 
 interface Answer {
@@ -52,6 +53,8 @@ interface Answer {
 
 const CHANGES_NOTHING = /^(GET|HEAD) |\/(wait|resize|auth|session|grpc)$/;
 const UPLOAD_MAX = 1024 * 1024;
+/** The status of a process that its container's end has killed. */
+const KILLED = 137;
 
 export class CommandLog implements Known {
   /** The join tokens that clients read here: for which role, and when first. */
@@ -60,8 +63,11 @@ export class CommandLog implements Known {
   private readonly calls = new Map<number, Call>();
   private readonly names = new Map<string, string>();
   private readonly specs = new Map<string, unknown>();
-  private readonly execs = new Map<string, readonly string[] | undefined>();
-  private readonly execExits = new Map<string | undefined, number>();
+  private readonly execs = new Map<
+    string,
+    { readonly words?: readonly string[] | undefined; readonly container: string }
+  >();
+  private readonly execEnds = new ExecEnds();
   private readonly attached = new Map<string, readonly Input[]>();
   private readonly results: CommandResults;
   private readonly shells: ShellLog;
@@ -81,11 +87,10 @@ export class CommandLog implements Known {
   take(record: HistoryRecord): void {
     const { at, body } = record;
     this.shells.take(record);
+    this.execEnds.take(body);
     const result = this.results.take(record)!;
     if (isRecord(engineEvents, body, 'ContainerCreated') || isRecord(engineEvents, body, 'NetworkCreated')) {
       this.names.set(body.id, body.name);
-    } else if (isRecord(engineEvents, body, 'ExecEnded')) {
-      this.execExits.set(body.id, body.exitCode);
     } else if (isRecord(hostInputs, body, 'HostCommanded')) {
       this.entries.push({ at, command: body.line, endedAt: NEVER, result });
     } else if (isRecord(hostInputs, body, 'ApiCalled')) {
@@ -105,28 +110,48 @@ export class CommandLog implements Known {
 
   commands(): LoggedCommand[] {
     for (const [name, [first]] of this.attached) if (first !== undefined) this.warn(first.at, `input to ${name}`);
-    const commands = this.entries.map(({ at, endedAt, command, input = [], result, exec }) => {
-      const exit = this.execExits.get(exec) ?? (result?.endedAt === undefined ? 0 : result.exit);
-      if (typeof command === 'string') return { at, endedAt, exit, line: command };
-      const words = command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command;
-      const line = input.length > 0 ? this.piped(at, command, input) : dockerLine(words);
-      // A terminal ends with its window or its container, and a step's with its input.
-      if (exec !== undefined && command[1] === '-t') return { at, endedAt, exit: 0, line: `${line} || true` };
-      return { at, endedAt: input.length > 0 ? NEVER : endedAt, exit, line };
-    });
-    return [...commands, ...this.shells.commands()];
+    return [...this.entries.map((entry) => this.commandOf(entry)), ...this.shells.commands()];
   }
 
-  private piped(at: SimTime, command: readonly string[], input: readonly Input[]): string {
-    const words = command[0] === 'exec' ? ['exec', '-i', ...command.slice(1)] : [...command];
+  private commandOf({ at, endedAt, command, input = [], result, exec }: Entry): LoggedCommand {
+    const exit = result?.endedAt === undefined ? 0 : result.exit;
+    if (typeof command === 'string') return { at, endedAt, exit, line: command };
+    if (exec !== undefined) return { at, endedAt, ...this.execLine(at, command, input, exec) };
+    if (input.length > 0) return { at, endedAt: NEVER, exit, line: this.piped(at, command, input) };
+    return { at, endedAt, exit, line: dockerLine(command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command) };
+  }
+
+  private execLine(
+    at: SimTime,
+    command: readonly string[],
+    input: readonly Input[],
+    { id, container }: NonNullable<Entry['exec']>,
+  ): Pick<LoggedCommand, 'line' | 'exit'> {
+    const end = this.execEnds.of(id);
+    const isTerminal = command[1] === '-t';
+    const isKilled = typeof end !== 'number' || end === KILLED;
+    // The key that has ended a terminal is the end of its pipe.
+    const last = input.at(-1);
+    const keys =
+      isTerminal && !isKilled && last?.text.endsWith(CTRL_D)
+        ? input.with(-1, { ...last, text: last.text.slice(0, -1) })
+        : input;
+    const isChecked = end !== 'lost' && !(isTerminal && hasControlKeys(keys));
+    // A terminal outlasts its window, so the pipe of one that has not ended by itself lasts as long as the container.
+    const wait = isTerminal && isKilled && isChecked ? `${dockerLine(['wait', container])} >/dev/null` : undefined;
+    const line =
+      keys.length > 0 ? this.piped(at, ['exec', '-i', ...command.slice(1)], keys, wait) : dockerLine(command);
+    return isChecked ? { line, exit: end === 'none' ? 0 : end } : { line: `${line} || true`, exit: 0 };
+  }
+
+  /** `last` runs after the input, before the pipe is closed. */
+  private piped(at: SimTime, command: readonly string[], input: readonly Input[], last?: string): string {
     // A pipe is not a terminal: the -t that follows -i has to go.
-    const place = words.indexOf('-i') + 1;
-    const isTerminal = words[place] === '-t';
-    if (isTerminal) words.splice(place, 1);
-    if (isTerminal && input.some(({ text }) => [...text].some((key) => key < ' ' && !'\r\n'.includes(key)))) {
-      this.warn(at, 'the effect of control keys in a terminal');
-    }
-    return `${inputLine(at, input, isTerminal)} | ${dockerLine(words)}`;
+    const place = command.indexOf('-i') + 1;
+    const isTerminal = command[place] === '-t';
+    if (isTerminal && hasControlKeys(input)) this.warn(at, 'the effect of control keys in a terminal');
+    const words = isTerminal ? command.toSpliced(place, 1) : command;
+    return `${inputLine(at, input, isTerminal, last)} | ${dockerLine(words)}`;
   }
 
   private succeeded(call: Call, endedAt: SimTime, answer: Answer): void {
@@ -138,11 +163,12 @@ export class CommandLog implements Known {
     if (CHANGES_NOTHING.test(route)) return;
     if (line !== route) return this.typed(call);
     if (verb === 'attach') this.attached.set(this.nameOf(id), input);
-    else if (verb === 'exec') this.execs.set(answer.Id!, dockerWords(request, this));
+    else if (verb === 'exec')
+      this.execs.set(answer.Id!, { words: dockerWords(request, this), container: this.nameOf(id) });
     else if (noun === 'exec') {
-      const command = this.execs.get(id);
+      const { words: command, container = '' } = this.execs.get(id) ?? {};
       if (command === undefined) this.warn(at, route);
-      else this.entries.push({ at, command, input, endedAt: NEVER, exec: id });
+      else this.entries.push({ at, command, input, endedAt: NEVER, exec: { id, container } });
     } else if (verb === 'start' && last?.container === this.nameOf(id) && last.command[0] === 'create') {
       Object.assign(last, {
         endedAt,

@@ -9,6 +9,11 @@ export interface Input {
   readonly text: string;
 }
 
+export const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
+
+export const hasControlKeys = (input: readonly Input[]): boolean =>
+  input.some(({ text }) => [...text].some((key) => key < ' ' && !'\r\n'.includes(key)));
+
 export const dockerLine = (words: readonly string[]): string => `docker ${words.map(shellWord).join(' ')}`;
 
 /** The request as it was sent, with names for ids. */
@@ -38,8 +43,8 @@ export function curlLine(
   return body === null ? curl : `${curl} --json ${shellWord(json)}`;
 }
 
-/** A command that prints the input with its pauses. Keystrokes at a terminal are joined into lines. */
-export function inputLine(start: SimTime, input: readonly Input[], isTerminal: boolean): string {
+/** A command that prints the input with its pauses, and then runs `end`. Keystrokes at a terminal are joined into lines. */
+export function inputLine(start: SimTime, input: readonly Input[], isTerminal: boolean, end?: string): string {
   const commands: string[] = [];
   let [last, pending] = [start, ''];
   for (const [place, { at, text }] of input.entries()) {
@@ -57,5 +62,6 @@ export function inputLine(start: SimTime, input: readonly Input[], isTerminal: b
     commands.push(`printf %s ${shellWord(pending)}`);
     pending = '';
   }
+  if (end !== undefined) commands.push(end);
   return commands.length === 1 ? commands[0]! : `(${commands.join('; ')})`;
 }

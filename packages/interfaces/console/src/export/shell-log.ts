@@ -4,7 +4,7 @@ import { hostEvents, hostInputs } from '@netreel/host/records';
 import { type HistoryRecord, NEVER, SECOND, type SimTime, isRecordIn } from '@netreel/sim';
 import { shellWord } from '@netreel/text';
 import type { LoggedCommand } from './command-log.js';
-import { type Input, inputLine } from './shell-line.js';
+import { CTRL_C, CTRL_D, type Input, inputLine } from './shell-line.js';
 
 interface Command {
   readonly at: SimTime;
@@ -15,7 +15,6 @@ interface Command {
   end?: { readonly at: SimTime; readonly exitCode: number };
 }
 
-const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
 const INPUT_LENGTH_MAX = 768 * 1024;
 
 export class ShellLog {
