@@ -11,6 +11,7 @@ export { hasPower, leaderOf, raftMembersOf } from './explain/leader.js';
 export { surveyReach } from './survey.js';
 export type { Explanation, FailedLookup, Loss, Place } from './explain/cause.js';
 export { explainLookup, explainLoss } from './explain/explain.js';
+export { missingTasks } from './explain/gossip.js';
 export { type Header, formatEndpoint, hasPorts, headerOf } from './explain/header.js';
 export { Scene, listOf } from './explain/scene.js';
 export { type Resident, containerWithAddress, residentsOf, senderNamed, stoppedNames } from './parties.js';

@@ -9,3 +9,4 @@ export { faultsAt } from './faults-at.js';
 export { factDifferences, mapFacts } from './map/map-facts.js';
 export { detailLines, effectText } from './outage-words.js';
 export { causeRows, isNeededFault } from './proved-cause.js';
+export { quotedOutputs } from './quoted-outputs.js';

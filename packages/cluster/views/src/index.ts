@@ -62,7 +62,6 @@ export { withTail } from './measure/statistics.js';
 export { caveatsOfMeasure } from './measure/certainty.js';
 export { withGaps } from './measure/gaps.js';
 export { type WorkloadSeries, workloadSeries } from './measure/workload-series.js';
-export { type WorkloadSeconds, workloadSeconds } from './measure/workload-seconds.js';
 export { type PlayedHistory, type PlayedPath, type PlayedSeries, downtimeName, pathName,
   playedHistory } from './played-history.js';
 export { MapWatch } from './map/map-watch.js';
@@ -88,6 +87,7 @@ export { DeadContainers } from './checks/dead-containers.js';
 export { faultsAt } from './faults-at.js';
 export { tableFacts } from './map/table-facts.js';
 export { type FactDifference, type StateFact, factDifferences, mapFacts } from './map/map-facts.js';
+export { quotedOutputs } from './quoted-outputs.js';
 export { detailLines, effectText, isPredicted, lengthText } from './outage-words.js';
 export { TerminalLines } from './timeline/terminal-lines.js';
 export type { TerminalState } from './timeline/terminal-lines.js';

@@ -182,6 +182,11 @@ export interface CaptureFile {
   readonly base64: string;
 }
 
+export interface Balancer {
+  /** Why it lacks running tasks of the service; null if it has them all. */
+  readonly missing: string | null;
+}
+
 /** What a command printed. */
 export interface Printed {
   readonly isOk: boolean;

@@ -13,7 +13,7 @@ import { PACKET_LAG_NS } from './live-packets.js';
 import type { PacketList } from './packets.js';
 import { type ApiRequest, HttpError, type Parameters, type Route } from './route.js';
 import type { ServedRun } from './runs.js';
-import { TABLES, namespacesAt, shellAt, tableAt } from './tables.js';
+import { TABLES, balancerAt, namespacesAt, shellAt, tableAt } from './tables.js';
 
 const LINES_MAX = 500;
 const PACKETS_MAX = 2_000;
@@ -187,6 +187,16 @@ export const RUN_ROUTES: readonly Route[] = [
     returns: '`[{ id, owner }]`',
     answer: ofRun(({ opened }, { parameters }) =>
       namespacesAt(opened, parameters.number('at', 0), parameters.text('host')),
+    ),
+  },
+  {
+    method: 'GET',
+    path: '/api/runs/RUN/balancer',
+    about: "Why a host's balancer lacks running tasks of a service, as `netreel trace` says.",
+    takes: { at: 'the moment', host: "a host's name", service: "the service's name" },
+    returns: '`{ missing }`: a sentence, or null',
+    answer: ofRun(({ opened }, { parameters }) =>
+      balancerAt(opened, parameters.number('at', 0), parameters.text('host'), parameters.text('service')),
     ),
   },
   {

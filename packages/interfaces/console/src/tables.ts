@@ -2,11 +2,12 @@
 
 import { HOST_NETNS, type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
 import { type OpenedRun, pastHost } from '@netreel/lab';
+import { Scene, missingTasks } from '@netreel/reach';
 import { shellWord } from '@netreel/text';
 import { EXIT, UserError } from '@netreel/errors';
 import { type LabFold, Names, askShell, balancedServices } from '@netreel/views';
 import { formatAddress, formatIpv4, formatMac } from '@netreel/wire';
-import type { Namespace, Printed } from './api.js';
+import type { Balancer, Namespace, Printed } from './api.js';
 
 export interface TablePlace {
   readonly host: string;
@@ -121,14 +122,21 @@ export async function namespacesAt(opened: OpenedRun, at: number, host: string):
   return [...tables.kernel.netns.keys()].map((id) => ({ id, owner: ofNetworks.get(id) ?? names.place(id) }));
 }
 
+export async function balancerAt(opened: OpenedRun, at: number, host: string, service: string): Promise<Balancer> {
+  const { fold, node } = await hostAt(opened, at, host, [...opened.lab.nodes.keys()]);
+  return { missing: missingTasks(new Scene(fold), node, () => service) ?? null };
+}
+
+/** The fold has the tables of the host, or of `nodes`. */
 async function hostAt(
   { lab, seeker }: OpenedRun,
   at: number,
   host: string,
+  nodes?: readonly number[],
 ): Promise<{ readonly fold: LabFold; readonly node: number; readonly tables: HostTables }> {
   const node = lab.nodes.findIndex(({ name, kind }) => name === host && kind === 'host');
   if (node < 0) throw new UserError(EXIT.missing, `no host ${JSON.stringify(host)} in run ${seeker.run}`);
-  const { fold } = await seeker.tablesAt(at, [node]);
+  const { fold } = await seeker.tablesAt(at, nodes ?? [node]);
   return { fold, node, tables: fold.host(host)! };
 }
 

@@ -6,7 +6,7 @@ import { type SearchRecord, describeUndecidedRuns } from '@netreel/explore';
 import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { counted } from '@netreel/text';
-import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, namedTimelines,
+import { CHECK_MARKS, type Conclusion, anomalyLines, conclusionOf, faultsAt, namedTimelines, quotedOutputs,
   stateOf } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import { type CheckOutcome, type Outcome, type Paths, doubtLines, skipText } from '@netreel/lab';
@@ -57,8 +57,7 @@ export async function htmlReport(paths: Paths, report: ReportedRun, redaction: R
   const faults = shownFaults(results, embedded.faults, checks);
   const calls = embedded.calls.get(outcome.run);
   const timelines = outcome.timelines ?? namedTimelines(calls?.timelines ?? [], results.map(({ step }) => step));
-  const listed = (heading: string, some: readonly CheckOutcome[]): string =>
-    checkSection(heading, some, faults, results);
+  const listed = (heading: string, some: readonly CheckOutcome[]): string => checkSection(heading, some, faults);
   const caveats = caveatSection(outcome.caveats);
   const warnings = caveats + evidenceSection(outcome) + faultHitSection(outcome.faults);
   return reportPage({ kind: 'run', name, verdict: verdicts[state], state: STATE_CLASSES[state],
@@ -81,10 +80,8 @@ ${KEY}
 <p class="hash">${escaped(outcome.history)}</p></section>`, embedded.scripts);
 }
 
-function checkSection(heading: string, checks: readonly CheckOutcome[], faults: readonly ShownFault[] = [],
-  results: readonly StepResult[] = []): string {
-  const articles = checks.map((check) =>
-    failure(check, faults, results.find(({ index }) => index + 1 === check.step))).join('');
+function checkSection(heading: string, checks: readonly CheckOutcome[], faults: readonly ShownFault[] = []): string {
+  const articles = checks.map((check) => failure(check, faults)).join('');
   return articles && `<section><h2>${heading}</h2>${articles}</section>`;
 }
 
@@ -155,17 +152,12 @@ function faultLines({ at, anomaly, cause }: CheckOutcome, faults: readonly Shown
 
 const linkTo = (at: SimTime): string => `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
 
-/** A detail is one line, so it quotes a step's output with escapes. A page has room for the output's own lines. */
-function detailOf(detail: string, result: StepResult | undefined): string {
-  const quoted = (result?.mismatches ?? []).flatMap(({ of, quotation }, place) => {
-    const complaint = result!.complaints[place]!;
-    return of !== 'exit' && quotation && detail.includes(complaint) ? { complaint, ...quotation } : [];
-  });
-  const rest = quoted.reduce((text, { complaint, without }) => text.replace(complaint, () => without), detail);
-  return `<p>${escaped(rest)}</p>${quoted.map(({ text }) => `<pre>${escaped(text)}</pre>`).join('')}`;
+function detailMarkup(detail: string): string {
+  const { rest, outputs } = quotedOutputs(detail);
+  return `<p>${escaped(rest)}</p>${outputs.map((text) => `<pre>${escaped(text)}</pre>`).join('')}`;
 }
 
-function failure(check: CheckOutcome, faults: readonly ShownFault[] = [], result?: StepResult): string {
+function failure(check: CheckOutcome, faults: readonly ShownFault[] = []): string {
   const { name, detail, at, because = [], anomaly } = check;
   const state = stateOf(check);
   const when = at === undefined ? '' : linkTo(at);
@@ -174,7 +166,7 @@ function failure(check: CheckOutcome, faults: readonly ShownFault[] = [], result
   // The report's script draws the anomaly in place of its lines.
   const operations = anomaly === undefined ? ''
     : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
-  const paragraphs = [detailOf(detail, result), ...doubtLines(check).map((line) => `<p>${withCode(line)}</p>`),
+  const paragraphs = [detailMarkup(detail), ...doubtLines(check).map((line) => `<p>${withCode(line)}</p>`),
     ...faultLines(check, faults).map((line) => `<p class="under">${escaped(line)}</p>`)].join('');
   const [classes, mark] = state === 'failed' ? ['', ''] : [` ${STATE_CLASSES[state]}`, `${CHECK_MARKS[state]} `];
   return `<article class="failure${classes}"><h3>${mark}${escaped(name)}${

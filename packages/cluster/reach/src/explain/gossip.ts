@@ -53,9 +53,19 @@ export function unheard(scene: Scene, node: number, announced: Announced): Expla
 }
 
 /** Says why the balancer of a host lacks running tasks of the service at that address and port, if it does. */
-export function missingBackends(scene: Scene, node: number, address: Address, port: number): string | undefined {
+export const missingBackends = (scene: Scene, node: number, address: Address, port: number): string | undefined =>
+  missingTasks(scene, node, (network) =>
+    network.ingress ? publisherOf(scene, address, port, node) : scene.servicesAt(network, address)[0],
+  );
+
+/** The same for the service that `serviceOn` names on a network of the host. */
+export function missingTasks(
+  scene: Scene,
+  node: number,
+  serviceOn: (network: NetworkRow) => string | undefined,
+): string | undefined {
   for (const network of scene.networks(node)) {
-    const service = network.ingress ? publisherOf(scene, address, port, node) : scene.servicesAt(network, address)[0];
+    const service = serviceOn(network);
     const tasks = scene.containers.filter((each) => service !== undefined && serviceOf(each) === service);
     const isAnnounced = (task: Resident, heardBy: number): boolean =>
       liveNames(scene.host(heardBy)!.gossip, network.id).some(({ value }) => value.name === task.container!.name);

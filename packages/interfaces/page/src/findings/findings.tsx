@@ -4,7 +4,7 @@ import { signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { CommandResult, FindingRecord, Likelihood, SearchRecord } from '@netreel/console';
 import { ask, backend } from '../data/backend.js';
-import { Doubt } from '../inspector/check-list.js';
+import { Detail, Doubt } from '../inspector/check-list.js';
 import { written } from '../inspector/command.js';
 import { download } from '../data/download.js';
 import { open, refreshRuns, runs, showTrouble } from '../view/state.js';
@@ -78,7 +78,9 @@ function Undecided({ group }: { readonly group: NonNullable<SearchRecord['undeci
     <article class="finding">
       <div>
         <h3 class="undecided">? {check}</h3>
-        <p>{detail}</p>
+        <p>
+          <Detail text={detail} />
+        </p>
         <Doubt reason={reason} remedy={remedy} />
       </div>
       <div>
@@ -176,7 +178,9 @@ function Description({ finding }: { readonly finding: FindingRecord }) {
         <h3>
           <span class="bad">✕ {check}</span> <time>{seconds(at)}</time>
         </h3>
-        <p>{detail}</p>
+        <p>
+          <Detail text={detail} />
+        </p>
         {mechanism && (
           <p>
             <b>{t('causeBecause')}</b> {mechanism.text}

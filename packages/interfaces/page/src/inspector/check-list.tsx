@@ -1,7 +1,7 @@
 // Checks that failed or are undecided.
 
 import type { RunHead } from '@netreel/console';
-import { causeRows, faultsAt } from '@netreel/views/browser';
+import { causeRows, faultsAt, quotedOutputs } from '@netreel/views/browser';
 import { faultText } from '../view/faults.js';
 import { faults, go } from '../view/state.js';
 import { filled, t } from '../words/words.js';
@@ -30,13 +30,27 @@ export function CheckList({ title, tone, checks }: CheckListProps) {
             >
               {tone === 'undecided' ? `? ${check.name}` : check.name}
             </button>
-            <small>{check.detail}</small>
+            <small>
+              <Detail text={check.detail} />
+            </small>
             {check.undecided && <Doubt {...check.undecided} />}
             <Cause check={check} />
             {check.cause === undefined && <ActiveFaults check={check} />}
           </li>
         ))}
       </ul>
+    </>
+  );
+}
+
+export function Detail({ text }: { readonly text: string }) {
+  const { rest, outputs } = quotedOutputs(text);
+  return (
+    <>
+      {rest}
+      {outputs.map((output, place) => (
+        <samp key={place}>{output}</samp>
+      ))}
     </>
   );
 }

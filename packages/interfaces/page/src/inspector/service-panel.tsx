@@ -1,7 +1,7 @@
 // A service as one host's balancers have it.
 
 import { useSignal } from '@preact/signals';
-import type { Printed } from '@netreel/console';
+import type { Balancer, Printed } from '@netreel/console';
 import { askOf, backend } from '../data/backend.js';
 import { propose } from './command.js';
 import type { HostView } from '../data/host-history.js';
@@ -60,9 +60,19 @@ export function ServicePanel({ host, name }: ServiceProps) {
           </dd>
         </dl>
       ))}
+      <Missing host={host} name={name} />
       <Scale host={host} name={name} />
     </>
   );
+}
+
+function Missing({ host, name }: ServiceProps) {
+  const { value } = useAnswer(
+    () => (playing.value ? undefined : Math.round(at.value)),
+    (moment, run) => askOf<Balancer>(run, 'balancer', { at: moment, host: host.name, service: name }),
+  );
+  const text = value instanceof Error ? null : value?.missing;
+  return text ? <p class="warn">{text[0]!.toUpperCase() + text.slice(1)}</p> : null;
 }
 
 /** The table `balancers` has all of them. */

@@ -5,6 +5,7 @@ import { writeQuantity } from '@netreel/views/browser';
 import { topology } from '../view/state.js';
 import { count, seconds, t } from '../words/words.js';
 import type { Edge } from './graph.js';
+import { playedInPlaceOf } from './played.js';
 import { cutLinks, links } from './state.js';
 
 /** From this share of its bandwidth on, a link counts as full. */
@@ -29,7 +30,7 @@ function shareOf(link: number): number | undefined {
 const STATES = ['idle', 'used', 'full', 'cut'] as const;
 
 export function stateOf(link: number): (typeof STATES)[number] {
-  if (cutLinks.value.has(link)) return 'cut';
+  if (cutLinks.value.has(link) || playedInPlaceOf(link)?.tone === 'bad') return 'cut';
   if ((shareOf(link) ?? 0) >= FULL_SHARE || loadAt(link)?.drops) return 'full';
   return loadAt(link)?.bitsPerSecond || loadAt(link)?.queue ? 'used' : 'idle';
 }

@@ -24,6 +24,7 @@ import {
   vertexName,
 } from './figures.js';
 import type { Edge } from './graph.js';
+import { playedInPlaceOf, playedOver } from './played.js';
 import { edges, selectPart } from './state.js';
 
 const BUSIEST_MAX = 5;
@@ -109,11 +110,16 @@ function LinkFacts({ link }: { readonly link: number }) {
       <small>
         {joined(
           bitsPerSecond === 0 ? t('noLimit') : rateText(bitsPerSecond) + (hasVaryingRate ? ` (${t('traceMean')})` : ''),
-          latencyNs !== undefined && writeQuantity(latencyNs / 1e9, 's'),
+          latencyNs !== undefined && !playedInPlaceOf(link) && writeQuantity(latencyNs / 1e9, 's'),
           queue && queue.kind + limit,
           lossPpm > 0 && `${t('randomLoss')} ${lossPpm / 1e4} %`,
         )}
       </small>
+      {playedOver(link).map(({ host, peers, values, tone }) => (
+        <small key={host + peers} class={`played ${tone}`}>
+          {host} {peers} {values}
+        </small>
+      ))}
       {load && (
         <dl>
           <Fact name={t('load')}>{loadText(link)}</Fact>

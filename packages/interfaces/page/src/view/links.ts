@@ -14,6 +14,8 @@ export interface LinkRow {
   readonly brief: string;
   readonly switches: string;
   readonly tone: 'text' | 'muted' | 'warn' | 'bad';
+  /** The link, with each of its peers by name. Absent unless a history plays on it. */
+  readonly played?: LinkMap;
 }
 
 const nodes = computed(() => run.value?.nodes ?? []);
@@ -98,6 +100,7 @@ function playedRow(link: LinkMap, paths: readonly PlayedPath[], moment: number):
     values: figures.map((some) => some.join(' · ')).join(' + '),
     brief: figures.map(([first]) => first).join(' + '),
     tone: isOut ? 'bad' : 'warn',
+    played: link,
   };
 }
 
