@@ -1,7 +1,8 @@
 // How two runs differ.
 
-import { describeFault, ruleOf } from '@netreel/host';
+import { type FaultRule, describeFault, packedSeriesOf, ruleOf } from '@netreel/host';
 import { type OpenedRun, outcomeDifferences, partingsOf, recordsInOrder } from '@netreel/lab';
+import type { LabSpec } from '@netreel/sim';
 import { ChangeSummary, Timeline, earliest } from '@netreel/views';
 import type { Difference } from './api.js';
 
@@ -48,12 +49,20 @@ async function changesOf({ lab, seeker }: OpenedRun, from: number): Promise<Map<
       // A fault's line has its name and its end.
       if (body.type === 'FaultAdded' && 'rule' in body) {
         const rule = ruleOf(body.rule);
-        faults.set(rule.id, (text = describeFault(rule)));
+        faults.set(rule.id, (text = faultKey(rule, lab)));
       } else if (body.type === 'FaultRemoved' && 'id' in body) text = faults.get(body.id) ?? text;
       changes.getOrInsert(`${node} ${body.type} ${text}`, []).push({ run, at, node, sequence });
     }
   }
   return changes;
+}
+
+/** A replay counts by what it plays, since an export has its history in place of the file's name. */
+function faultKey(rule: FaultRule, lab: LabSpec): string {
+  const { effect } = rule;
+  if (effect.kind !== 'replay' && effect.kind !== 'replay-downtimes') return describeFault(rule);
+  const played = effect.kind === 'replay' ? packedSeriesOf(effect, lab) : effect.downtimes;
+  return describeFault({ ...rule, effect: { ...effect, file: '', offsetNs: 0 } }) + JSON.stringify(played);
 }
 
 /** The earliest change that one run has more often than the other, at whatever time. */
