@@ -43,7 +43,7 @@ beforeAll(async () => {
     ...LAB,
     steps: [
       ...[...START, WEB, { wait: '1s' }],
-      { host2: `curl -s -H 'traceparent: 00-${TRACE.join('-')}-01' host1/keys/${SECRET}` },
+      { host2: `curl -s -H 'traceparent: 00-${TRACE.join('-')}-01' host1/keys/${SECRET}/${'long'.repeat(18)}` },
       { fault: { http: 503, container: 'bank', request: 'GET /slow', times: 2 } },
       { workload: { name: 'users', from: 'host2', to: 'http://host1/slow', rate: '5/s', for: '3s', arrivals: 'even' } },
     ],
@@ -86,6 +86,13 @@ inBrowser('the page', () => {
     await tab.see('.calls', /web → bank \d+ ?\/s, p99 30\d/);
     expect(await tab.page.content()).not.toContain(SECRET);
     await tab.expectAccessible();
+  });
+
+  it('wraps a long request, so that all columns are in view', async () => {
+    await tab.page.setViewportSize({ width: 1000, height: 800 });
+    await tab.see('.table .request', 'long'.repeat(18));
+    const last = (await tab.page.locator('.table:has(.request) th').last().boundingBox())!;
+    expect(last.x + last.width).toBeLessThan(1000);
   });
 
   itInRelease('of the console draws them from a re-execution', async () => {

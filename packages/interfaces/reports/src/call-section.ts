@@ -18,7 +18,7 @@ export function callSection(rows: readonly CallRow[] = []): string {
     return [
       cell(from),
       cell(to),
-      cell(route, REMARKS[protocol]),
+      `<span class="request">${cell(route, REMARKS[protocol])}</span>`,
       String(calls),
       cell(String(count), failed.map(([result, each]) => `${each} × ${result}`).join(', ')),
       ...(['p50', 'p99', 'max'] as const).map((name) =>

@@ -81,6 +81,7 @@ pre { background: var(--here); border-radius: 6px; padding: 10px 14px; margin: 8
 .table td { border-top: 1px solid var(--line); }
 .table small { display: block; min-width: 16ch; max-width: 70ch; color: var(--muted); white-space: normal;
   overflow-wrap: anywhere; }
+.table .request { display: block; min-width: 16ch; white-space: normal; overflow-wrap: anywhere; }
 .table .held { color: var(--good); } .table .failed { color: var(--bad); font-weight: 600; }
 .story > .caveats { margin-top: 18px; }
 .story .warning { border-color: var(--warn); } .story :target { background: var(--here); }
