@@ -27,7 +27,7 @@ const FRAGILE = `name: fragile
 hosts: 2
 share: ./site
 steps:
-  - host1: sleep 2; ping -c 1 -W 1 192.168.65.12
+  - { host1: sleep 2; ping -c 1 -W 1 192.168.65.12, expect: { stdout: 1 packets received } }
 explore: { faults: 2, between: [500ms, 1s], lasting: [10s, 20s], kinds: [partition] }
 `;
 
@@ -271,6 +271,8 @@ inBrowser('a recorded run', () => {
       join(folder, 'search.html'),
     );
     await see('.finding pre', 'partition');
+    expect((await tab.texts('.finding samp'))[0]).toMatch(/^PING .*\n[^]*0 packets received/);
+    expect((await tab.texts('.finding')).join()).not.toContain('\\n');
     await button('Run it').click();
     await see('.inspector', /Failed checks.*ping/);
     await button('When did it become likely?').click();

@@ -1,6 +1,6 @@
 // The export of a scenario's run has that run's result, wherever it is written.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
 import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
@@ -96,11 +96,14 @@ it('has secrets only on request', async () => {
 it("the console's list of searches has a finding's secrets only on request", async () => {
   const file = join(folder, 'project/search-secret.yaml');
   const steps = [
-    { host1: 'docker run -d --name web -p 8080:80 -e DB_PASSWORD=hunter2hunter2 nginx' },
+    { host1: 'docker run -d --name web -p 8080:80 --label hunter2hunter2 nginx' },
     { workload: { name: 'users', from: 'host2', to: 'http://host1:8080/', rate: '5/s', for: '10s' } },
     { wait: '12s' },
   ];
-  const search = { hosts: 2, steps, availability: [{ of: 'users' }], explore: { kinds: ['kill'] } };
+  // Only the shared folder shows that the label is a secret.
+  mkdirSync(join(folder, 'project/settings'));
+  writeFileSync(join(folder, 'project/settings/app.env'), 'SIGNING=hunter2hunter2\n');
+  const search = { hosts: 2, share: 'settings', steps, availability: [{ of: 'users' }], explore: { kinds: ['kill'] } };
   writeFileSync(file, JSON.stringify(search));
   const found = await outcomeOf('explore', file, '--first', '--runs', '20', '--parallel', '0', '--no-record');
   expect(found).toMatchObject({ failures: [{}] });
@@ -112,4 +115,11 @@ it("the console's list of searches has a finding's secrets only on request", asy
     return text.includes('hunter2');
   };
   expect([await showsSecret(), await showsSecret('--with-secrets')]).toEqual([false, true]);
+  // Earlier releases did not say which findings have secrets.
+  const searches = join(folder, 'home/explore/searches');
+  for (const path of readdirSync(searches).map((name) => join(searches, name))) {
+    const text = readFileSync(path, 'utf8').replaceAll('--label ', '-e DB_PASSWORD=');
+    writeFileSync(path, text.replaceAll(/,"hasSecrets":\w+/g, ''));
+  }
+  expect(await showsSecret()).toBe(false);
 });

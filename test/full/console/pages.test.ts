@@ -169,7 +169,8 @@ inBrowser('the page of a failure with a cause', () => {
 
   it("has a failed step's output in its own lines", async () => {
     expect(await texts('.failure pre')).toEqual([expect.stringMatching(/^PING .*\n[^]*packets received/)]);
-    expect((await texts('.failure, .steps')).join()).not.toContain('\\n');
+    expect(await texts('.inspector samp')).toEqual(await texts('.failure pre'));
+    expect((await texts('.failure, .steps, .inspector')).join()).not.toContain('\\n');
   });
 
   describeInRelease('beside a harmless delay', () => {
@@ -255,6 +256,21 @@ inBrowser('the page of a sweep', () => {
     const lines = await texts('figure[aria-label="visitors: distribution of latency"] text:visible');
     expect(lines.join(' ')).toMatch(/retries = 0 \(\d+ of 300 failed\).*retries = 3 \(237 of 300 failed\)/);
     expect(lines.join(' ')).toMatch(/failed: 237 of 300 at retries = 3; \d+ of 300 at retries = 0/);
+  });
+});
+
+inBrowser('the page of a search', () => {
+  it('fails under --strict for its warnings, and leads to them', async () => {
+    const [file, page] = [join(home, 'strict.yaml'), join(home, 'strict.html')];
+    const steps = [{ host1: 'docker run -d --name app unknown/app' }, { wait: '5s' }];
+    writeFileSync(file, JSON.stringify({ hosts: 1, images: 'any', explore: { kinds: ['kill'] }, steps }));
+    const words = ['explore', file, '--runs', '2', '--parallel', '0', '--strict', '--html', page];
+    expect(await netreel(words, { home })).toMatchObject({ status: 1 });
+    await tab.visit(page);
+    await see('.verdict.failed', 'No run failed; --strict fails on the warnings');
+    await tab.page.locator('.verdict a[href="#caveats"]').click();
+    await see('#caveats', 'unknown/app');
+    await tab.expectAccessible();
   });
 });
 

@@ -12,15 +12,25 @@ const call = (...words: string[]) => netreel(words, { home, cwd });
 const tab = browserTab();
 
 const ROWS = ['00:00,20,0', '00:03,740,0', '00:05,20,100', '00:07,30,0', '01:00,50,0', '09:00,20,0'];
-const AT_ONCE = [{ delay: '1ms' }, { delay: '2ms' }, { delay: '3ms' }];
+const AT_ONCE = [
+  ...['1ms', '2ms', '3ms', '4ms', '5ms'].map((delay) => ({ delay, from: 'host3', for: '8s' })),
+  { replay: 'rate.csv', from: 'host3', to: 'host1' },
+  { replay: 'down.csv' },
+];
 const scenario = (faults: readonly object[]) => ({
   hosts: 3,
   behaviour: 'fixed',
-  included: { 'past.csv': ['time,rtt (ms),loss (%)', ...ROWS.map((row) => `2026-03-03 14:${row}`)].join('\n') },
+  underlay: { links: [{ between: ['host1', 'host2'], latency: '2ms', bandwidth: '100Mbit' }] },
+  included: {
+    'past.csv': ['time,rtt (ms),loss (%)', ...ROWS.map((row) => `2026-03-03 14:${row}`)].join('\n'),
+    'rate.csv': 'time,rate\n0s,8Mbit\n3s,2Mbit\n6s,8Mbit',
+    'down.csv': 'time,container,state\n0s,,begin\n3s,idle,paused\n4s,idle,up\n8s,,end',
+  },
   steps: [
     { host2: 'docker run -d --name web --network host nginx' },
+    { host3: 'docker run -d --name idle nginx' },
     { at: '2s', fault: { replay: 'past.csv', from: 'host1', to: 'host2' } },
-    ...faults.map((fault) => ({ fault: { ...fault, from: 'host3', for: '8s', optional: true } })),
+    ...faults.map((fault) => ({ fault: { ...fault, optional: true } })),
     // The workload begins between two whole seconds.
     { wait: '700ms' },
     { workload: { name: 'users', from: 'host1', to: 'http://192.168.65.12/', rate: '2/s', for: '9s', timeout: '1s' } },
@@ -82,6 +92,28 @@ inBrowser('a run with a replay', () => {
     expect(rows).toBe(1 + AT_ONCE.length);
   });
 
+  it('has lanes of a rate and of downtimes', async () => {
+    await visit('at=6s');
+    const choice = tab.page.locator('.series select').first();
+    await choice.selectOption('host3 to host1');
+    expect(await values()).toMatch(/^rate.csv .*; rate 2 Mbit\/s; p99/);
+    await choice.selectOption({ index: 2 });
+    expect(await values()).toMatch(/^down.csv .*; idle paused; p99/);
+    expect((await tab.page.locator('.series .area').boundingBox())!.width).toBeGreaterThan(20);
+  });
+
+  it("has the moment's figures in place of a link's own in the topology", async () => {
+    await visit('at=5.5s&host=host2');
+    await tab.page.locator('.maps').getByText('Topology').click();
+    await tab.page.locator('.loads button', { hasText: 'host1 → host2' }).click();
+    await tab.see('.loads', 'host1 ↔ host2 round trip 740 ms');
+    expect((await tab.texts('.loads'))[0]).not.toContain('2 ms');
+    for (let second = 0; second < 2; second++) await tab.page.getByRole('slider').press('Shift+ArrowRight');
+    await tab.see('.loads', /host1 → host2 ✕ cut.*host1 ↔ host2 outage/);
+    await tab.page.getByRole('slider').press('Home');
+    await tab.see('.loads', '100 Mbit/s · 2 ms');
+  });
+
   it('counts as the check does, opens a failed request, and moves a proposed fork', async () => {
     await visit('');
     await expectCountOfCheck();
@@ -108,6 +140,13 @@ inBrowser('a run with a replay', () => {
     await expectCountOfCheck();
     await expectWaterfall();
     expect(await values()).toContain('past.csv 2026-03-03 14:00:0');
+  });
+
+  it("plots the check's seconds", async () => {
+    const [, second, failed] = /second from (\d+)\.0+s: (\d+) of/.exec((await tab.texts('.failure')).join())!;
+    const figure = tab.page.getByRole('figure', { name: 'users: failures' });
+    const csv = String(await tab.downloaded(figure.getByRole('button', { name: 'Save CSV' })));
+    expect(csv).toMatch(new RegExp(`\\busers failures,(.*,)?${second!},${failed!}\\b`));
   });
 });
 

@@ -95,14 +95,28 @@ inBrowser('a session', () => {
     await type('fault clear');
   });
 
+  it('shows a replay while it plays', async () => {
+    writeFileSync(join(home, 'slow.csv'), 'time,rtt (ms)\n2026-03-03 14:00:00,74\n2026-03-03 15:00:00,20');
+    await type('fault add --replay slow.csv --from host1 --to host2');
+    await select('host2');
+    await see('.series p', /slow.csv 2026-03-03 14:0.* UTC.*round trip 74 ms/);
+    await see('.inspector dd', '↔ host1 round trip 74 ms');
+    await type('fault clear');
+    await tab.page.locator('.inspector dd', { hasText: '74 ms' }).waitFor({ state: 'detached' });
+  });
+
   it('is exported as a file that passes, and that Compare finds equal but for the masked password', async () => {
     await select('box');
     await showTab('Terminal');
     await see('.xterm-rows', '#');
+    await tab.page.locator('.xterm textarea').pressSequentially('echo $((6 * 7))x\n');
+    await see('.xterm-rows', '42x');
     await act('box', 'Kill');
     await see('.outline', 'exited');
     const text = String(await tab.downloaded('Export'));
     expect(text).toMatch(/^# Exported from .*\n# Asterisks stand for secrets/);
+    expect(text).toMatch(/docker wait box[^]*exit: 137/);
+    expect(text).not.toContain('|| true');
     writeFileSync(join(home, 'session.yaml'), text);
     const ended = await call('run session.yaml --json');
     expect(ended).toMatchObject({ status: 0 });
@@ -129,6 +143,8 @@ inBrowser('a session', () => {
       expect(await trace('10.9.0.99:80', '32s')).toMatch(/Since\s+30\.\d+ s\s+fault requested/);
       expect(await trace('10.9.0.99:80', '130s')).toMatch(/Since\s+90\.\d+ s\s+fault .* lifted/);
       expect(await trace('api:80', '130s')).toMatch(/the balancer on host2 lacks .*known bug/);
+      await tab.visit(`${address.origin}/?run=${run}&host=host2&container=◆ api&at=130s${address.hash}`);
+      await see('.inspector p.warn', /^The balancer on host2 lacks 3 of the 4 tasks of api: .*known bug/);
     },
   );
 });

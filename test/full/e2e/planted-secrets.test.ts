@@ -5,7 +5,7 @@ import { dirname, join, relative } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { runScenario, startLab } from '@netreel/library';
 import { encodingsOf } from '@netreel/share';
-import { netreel, startConsole, temporaryFolder } from '../../support/command.js';
+import { lastObject, netreel, startConsole, temporaryFolder } from '../../support/command.js';
 import { allCommands } from '../docs/command-reference.js';
 
 const folder = temporaryFolder();
@@ -261,6 +261,22 @@ it.each(['events $1', 'tail $1', 'log $1', 'at $1 end --host host2 -- docker ins
     expect(await call(line.replace('$1', '$1 --with-secrets'))).toContain(`DB_PASSWORD=${secret('step')}`);
   },
 );
+
+it('diff masks the fields of records before it cuts them', async () => {
+  // An excerpt begins 24 characters before the difference, and has 80.
+  const password = `${'a'.repeat(30)}-${MARKER}`;
+  const runOf = async (word: string, other: string): Promise<string> => {
+    const line = `DB_PASSWORD=${password} true ${'.'.repeat(12)} ${word} ${'.'.repeat(34)} API_TOKEN=${other}-${password}`;
+    writeFileSync(join(home, 'long.yaml'), JSON.stringify({ hosts: 1, steps: [{ host1: line }] }));
+    return lastObject<{ run: string }>(await netreel(['run', join(home, 'long.yaml'), '--json'], { home })).run;
+  };
+  const first = await runOf('one', MARKER);
+  const inWord = await call(`diff ${first} ${await runOf('two', MARKER)}`);
+  const inSecret = await call(`diff ${first} ${await runOf('one', `${MARKER}s`)}`);
+  expect(inWord).toMatch(/records differ in:\n +line: .* one .* → .* two /);
+  expect(inSecret).toMatch(/records differ in:\n +line: \(masked\) → \(masked\)/);
+  expect(inWord + inSecret).not.toMatch(/quo|kka|aaa/);
+});
 
 it("the console's answers have no secret", async () => {
   const [{ run }] = JSON.parse((await netreel(['ls', '--json'], { home })).stdout) as [{ run: string }];
