@@ -15,19 +15,7 @@ export const callsTo = ({ target }: Subject, { outside }: RunFacts): OutsideCall
 export const callsUnderFault = (subject: Subject, run: RunFacts): OutsideCall[] =>
   callsTo(subject, run).filter(({ at }) => at >= run.faultAt && at < run.faultAt + subject.plan.lastingNs);
 
-export function groupCalls(
-  calls: readonly OutsideCall[],
-  keyOf: (call: OutsideCall) => string,
-): Map<string, OutsideCall[]> {
-  const groups = new Map<string, OutsideCall[]>();
-  for (const call of calls) {
-    if (!groups.has(keyOf(call))) groups.set(keyOf(call), []);
-    groups.get(keyOf(call))!.push(call);
-  }
-  return groups;
-}
-
-export const byClient = (calls: readonly OutsideCall[]) => groupCalls(calls, ({ client }) => client);
+export const byClient = (calls: readonly OutsideCall[]) => Map.groupBy(calls, ({ client }) => client);
 
 /** For each client, the hanging call for which it waited longest. */
 export function longestWaitsOf(facts: CellFacts): OutsideCall[] {
@@ -39,6 +27,3 @@ export function longestWaitsOf(facts: CellFacts): OutsideCall[] {
 
 export const callWords = ({ method, path }: OutsideCall): string =>
   method === '' ? 'a connection' : `${method} ${path}`;
-
-/** The method and the path, without ids. */
-export const routeOf = ({ method, path }: OutsideCall): string => `${method} ${path.replace(/[^/]*\d[^/]*/g, '*')}`;

@@ -1,9 +1,9 @@
 // The writes of a run with their trails, and the places that every write gets to without a fault.
 
 import type { ReadBackRecord, SentWrite } from '@netreel/checkers';
+import { routeOf } from '@netreel/host';
 import { type CallStep, type FileStep, type MessageStep, type TrailStep, isScratch } from '@netreel/observe';
 import type { SimTime } from '@netreel/sim';
-import { routeOf } from './calls.js';
 import { connectionsOf } from './conversations.js';
 import type { RunFacts } from './facts.js';
 import { usualPagesOf } from './read-back.js';

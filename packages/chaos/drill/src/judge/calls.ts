@@ -4,8 +4,9 @@
 // service acts on it again after a lost response, which an idempotency key prevents. A few surplus calls may be chance,
 // and count for nothing. A call that is never repeated is left to `writes.ts`, which knows what was acknowledged.
 
+import { routeOf } from '@netreel/host';
 import type { OutsideCall } from '@netreel/observe';
-import { callWords, callsTo, groupCalls, longestWaitsOf, routeOf } from '../facts/calls.js';
+import { callWords, callsTo, longestWaitsOf } from '../facts/calls.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import type { Subject } from '../facts/subject.js';
 import type { TracedWrite } from '../facts/trails.js';
@@ -69,8 +70,8 @@ function repeatedWritesOf(facts: CellFacts): RepeatedWrite[] {
  */
 function effectiveWrites(subject: Subject, run: RunFacts): Map<string, OutsideCall[]> {
   const writes = callsTo(subject, run).filter(({ isWrite }) => isWrite);
-  const byKey = groupCalls(writes, ({ idempotencyKey }) => idempotencyKey);
-  return groupCalls(
+  const byKey = Map.groupBy(writes, ({ idempotencyKey }) => idempotencyKey);
+  return Map.groupBy(
     writes.filter((each) => each.idempotencyKey === '' || byKey.get(each.idempotencyKey)![0] === each),
     (call) => `${call.client} ${routeOf(call)}`,
   );
@@ -84,7 +85,7 @@ const isUnanswered = ({ fault, ending }: OutsideCall): boolean => fault !== '' &
 function surplusOf(writes: readonly OutsideCall[], usual: readonly OutsideCall[]): number {
   const unanswered = writes.filter(isUnanswered).length;
   if (unanswered === 0 || usual.length === 0) return 0;
-  const equals = (calls: readonly OutsideCall[]) => [...groupCalls(calls, ({ digest }) => digest).values()];
+  const equals = (calls: readonly OutsideCall[]) => [...Map.groupBy(calls, ({ digest }) => digest).values()];
   const repeated = equals(writes)
     .filter(([first]) => isUnanswered(first!))
     .reduce((sum, { length }) => sum + length - 1, 0);

@@ -1,5 +1,6 @@
 // Says why a packet was lost or a name was not found: the first cause that recognises it, or else a plain sentence.
 
+import { firstOf } from '../first-of.js';
 import { notCloned, unseenBy } from '../unseen.js';
 import type { Answer, Explanation, FailedLookup, Loss, WrongAnswer } from './cause.js';
 import { CAUSES } from './causes/all.js';
@@ -14,10 +15,10 @@ const LOOKUP_CAUSES = RANKED.flatMap(({ lookups = [] }) => lookups);
 const ANSWER_CAUSES = RANKED.flatMap(({ answers = [] }) => answers);
 
 export const wrongAnswer = (answer: Answer, scene: Scene): WrongAnswer | undefined =>
-  firstOf(ANSWER_CAUSES, answer, scene);
+  firstOf(ANSWER_CAUSES, (cause) => cause(answer, scene));
 
 export function lookupCause(lookup: FailedLookup, scene: Scene): Explanation | undefined {
-  const found = firstOf(LOOKUP_CAUSES, lookup, scene);
+  const found = firstOf(LOOKUP_CAUSES, (cause) => cause(lookup, scene));
   return found && { subject: [lookup.client.node, lookup.client.netns, lookup.name], ...found };
 }
 
@@ -27,7 +28,7 @@ export function explainLoss(loss: Loss, scene: Scene): Explanation {
   const subject = [loss.node, loss.netns, loss.device, target, targetPort];
   // A packet that enters a TUN device is not lost in the lab itself, so no cause applies.
   if (loss.reason === 'tun-unread') return { ...plainCause(loss, scene), subject, isUnknown: true };
-  const found = { subject, ...(firstOf(LOSS_CAUSES, loss, scene) ?? plainCause(loss, scene)) };
+  const found = { subject, ...(firstOf(LOSS_CAUSES, (cause) => cause(loss, scene)) ?? plainCause(loss, scene)) };
   if (wireguard === undefined || wireguard.type === 'data' || traitsOf(found).isWireguard) return found;
   // A fix of the handshake's own target would be taken for one of the connection's.
   const fixes = found.fixes.filter(({ change }) => change?.kind !== 'target' && change?.kind !== 'publish');
@@ -73,16 +74,4 @@ export function explainLookup(lookup: FailedLookup, scene: Scene): Explanation {
     };
   }
   return { id: failure === 'not-found' ? 'unknown-name' : failure, subject: [name], text: sentence, fixes: [] };
-}
-
-function firstOf<T>(
-  causes: readonly ((fact: T, scene: Scene) => Explanation | undefined)[],
-  fact: T,
-  scene: Scene,
-): Explanation | undefined {
-  for (const cause of causes) {
-    const explanation = cause(fact, scene);
-    if (explanation !== undefined) return explanation;
-  }
-  return undefined;
 }

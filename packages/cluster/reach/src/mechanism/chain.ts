@@ -4,6 +4,7 @@ import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import type { Explanation } from '../explain/cause.js';
 import { explainLoss } from '../explain/explain.js';
 import { isSamePlace } from '../explain/scene.js';
+import { firstOf } from '../first-of.js';
 import type { LostFlow, LostPacket } from '../lost/flow.js';
 import { type Call, type Calls, heldFrom } from './calls.js';
 import type { End, Ends } from './ends.js';
@@ -168,12 +169,4 @@ function vacancyOf({ client, connection: { asked, clientAddress } }: Call, { sce
   const loss = { ...place, device: link.name, packet, client: place, asked, isReply: false };
   const cause = explainLoss({ ...loss, reason: 'neighbour-failed' }, scene);
   return cause.isVacant ? cause : undefined;
-}
-
-export function firstOf<T>(items: Iterable<T>, find: (item: T) => Finding | undefined): Finding | undefined {
-  for (const item of items) {
-    const found = find(item);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
