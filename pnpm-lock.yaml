@@ -347,6 +347,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../../io/errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../../cluster/host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../labs/lab
@@ -1110,9 +1113,6 @@ importers:
       '@netreel/text':
         specifier: workspace:*
         version: link:../../base/text
-      fzstd:
-        specifier: 0.1.1
-        version: 0.1.1
       http-proxy-agent:
         specifier: 9.1.1
         version: 9.1.1(supports-color@8.1.1)
@@ -2115,6 +2115,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
@@ -2169,6 +2172,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../../base/sim
+      '@netreel/text':
+        specifier: workspace:*
+        version: link:../../base/text
       '@netreel/wire':
         specifier: workspace:*
         version: link:../../base/wire
@@ -4388,9 +4394,6 @@ packages:
     resolution: {integrity: sha512-5xoDfX+fL7faATnagmWPpbFtwh/R77WmMMqqHGS65C3vvB0YHrgF+B1YmZ3441tMj5n63k0212XNoJwzlhffQw==}
     engines: {node: ^8.16.0 || ^10.6.0 || >=11.0.0}
     os: [darwin]
-
-  fzstd@0.1.1:
-    resolution: {integrity: sha512-dkuVSOKKwh3eas5VkJy1AW1vFpet8TA/fGmVA5krThl8YcOVE/8ZIoEA1+U1vEn5ckxxhLirSdY837azmbaNHA==}
 
   gensync@1.0.0-beta.2:
     resolution: {integrity: sha512-3hN7NaskYvMDLQY55gnW3NQ+mesEAepTqlg+VEbj7zzqEMBVNhzcGYYeqFo/TlYz6eQiFcp1HcsCZO+nGgS8zg==}
@@ -7350,8 +7353,6 @@ snapshots:
 
   fsevents@2.3.3:
     optional: true
-
-  fzstd@0.1.1: {}
 
   gensync@1.0.0-beta.2: {}
 

@@ -3,7 +3,6 @@
 import {
   type ApiRequest,
   type ArchiveEntry,
-  base64Of,
   bytesOf,
   writeArchive,
 } from '../../../packages/docker/docker-api/src/index.js';
@@ -84,13 +83,11 @@ function filters(random: RandomStream, changes: number): string {
 /** An archive with a Dockerfile, as `docker build` sends it; now and then a damaged one. */
 function archive(random: RandomStream, changes: number): string {
   const dockerfile = pick(random, seeds.dockerfiles);
-  const packed = base64Of(
-    writeArchive([
-      entry('Dockerfile', changes === 0 ? dockerfile : spoiltText(random, dockerfile)),
-      entry('a.txt', 'hi\n'),
-      entry('.dockerignore', random.chance(1, 3) ? pick(random, ODD_TEXTS) : '*.md\n'),
-    ]),
-  );
+  const packed = writeArchive([
+    entry('Dockerfile', changes === 0 ? dockerfile : spoiltText(random, dockerfile)),
+    entry('a.txt', 'hi\n'),
+    entry('.dockerignore', random.chance(1, 3) ? pick(random, ODD_TEXTS) : '*.md\n'),
+  ]).toBase64();
   return changes > 0 && random.chance(1, 8) ? spoiltText(random, packed) : packed;
 }
 

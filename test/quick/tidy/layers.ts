@@ -67,7 +67,6 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@types/tar-stream': { rooms: ['images', 'init', 'confirm'] },
   'http-proxy-agent': { room: 'images', file: 'packages/guests/images/src/registry/proxy.ts' },
   'https-proxy-agent': { room: 'images', file: 'packages/guests/images/src/registry/proxy.ts' },
-  'fzstd': { room: 'images', file: 'packages/guests/images/src/read/compression.ts' },
   'protobufjs': { room: 'protocol' },
   '@noble/hashes': { rooms: ['engine', 'programs'],
     files: ['packages/docker/engine/src/file/digest.ts', 'packages/linux/programs/src/program/bytes/hash.ts'] },

@@ -1,7 +1,10 @@
+export { NO_BASE64_DIGIT, bytesOfDigits } from './base64.js';
+export { DAY_SECONDS, civilTime, dayNumber, daysOfMonth } from './calendar.js';
 export { counted } from './counted.js';
 export { csvFields, csvRecord, networkValue } from './docker-fields.js';
 export { goDuration } from './go-duration.js';
 export { isPlainObject, parseJson } from './json.js';
+export { literalPattern } from './literal-pattern.js';
 export { isBelow } from './path.js';
 export { type Site, cannotBeRebound, isSameOrigin } from './same-origin.js';
 export { type ShellLine, joinShell, operands, sh } from './shell-line.js';

@@ -18,6 +18,6 @@ export { LogCutter, chosenLines, linesSoFar } from './container/log-lines.js';
 export type { LogLine, LogWish } from './container/log-lines.js';
 export { containerRequest } from './container/request.js';
 // Archives are bodies of requests and answers; clients write and read them too.
-export { archiveBytes, base64Of, bytesOf, fromBase64, readArchive, textOf, writeArchive,
+export { archiveBytes, bytesOf, fromBase64, readArchive, textOf, writeArchive,
   type ArchiveEntry } from '@netreel/engine';
 export { STAND_IN_LABEL } from '@netreel/engine';

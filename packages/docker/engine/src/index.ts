@@ -88,7 +88,7 @@ export { type BuildOutline, outlineBuild } from './build/outline.js';
 export { STAND_IN_LABEL } from './container/stand-in.js';
 export { contextTree } from './build/context.js';
 export type { BuildRequest } from './build/build.js';
-export { base64Of, bytesOf, fromBase64, textOf } from './file/bytes.js';
+export { bytesOf, fromBase64, textOf } from './file/bytes.js';
 export { ArchiveHeaders, archiveBytes, entriesOf, memberHeader, readArchive, writeArchive } from './file/tar.js';
 export type { ArchiveEntry } from './file/tar.js';
 export type { MountSpec } from './mount/spec.js';

@@ -1,11 +1,10 @@
 // Virtual time as Docker's clients expect to read it: dates counted from a fixed start, by whole numbers alone.
 
 import { SECOND, epochSeconds, type SimTime, nanosecondsOf } from '@netreel/sim';
+import { DAY_SECONDS, civilTime, dayNumber } from '@netreel/text';
 
 /** What stands for "never". */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';
-
-const DAY_SECONDS = 86_400;
 
 /** Seconds since 1970. */
 export function unixSeconds(at: SimTime): number {
@@ -20,12 +19,8 @@ export function unixNanoseconds(at: SimTime): string {
 /** RFC 3339 with as many digits of the second as matter. */
 export function rfc3339(at: SimTime | undefined): string {
   if (at === undefined) return ZERO_TIME;
-  const seconds = unixSeconds(at);
-  const days = Math.floor(seconds / DAY_SECONDS);
-  const { year, month, day } = civil(days);
-  const rest = seconds - days * DAY_SECONDS;
-  const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60].map((part) => padded(part,
-    2)).join(':');
+  const { year, month, day, hour, minute, second } = civilTime(unixSeconds(at));
+  const clock = [hour, minute, second].map((part) => padded(part, 2)).join(':');
   const fraction = padded(nanosecondsOf(at), 9).replace(/0+$/, '');
   return `${padded(year, 4)}-${padded(month, 2)}-${padded(day, 2)}T${clock}${fraction === '' ? '' : `.${fraction}`}Z`;
 }
@@ -44,20 +39,6 @@ function padded(value: number, digits: number): string {
   return String(value).padStart(digits, '0');
 }
 
-/** Day, month and year of a day counted from 1970-01-01, by eras of 400 years that begin on 1 March. */
-function civil(days: number): { readonly year: number; readonly month: number; readonly day: number } {
-  const shifted = days + 719_468;
-  const era = Math.floor(shifted / 146_097);
-  const dayOfEra = shifted - era * 146_097;
-  const yearOfEra = Math.floor((dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) -
-    Math.floor(dayOfEra / 146_096)) / 365);
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const monthFromMarch = Math.floor((5 * dayOfYear + 2) / 153);
-  const month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9;
-  return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month,
-    day: dayOfYear - Math.floor((153 * monthFromMarch + 2) / 5) + 1 };
-}
-
 const DATE = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d)(?::(\d\d)(?::(\d\d)(?:\.\d+)?)?)?)?(Z|[+-]\d\d:\d\d)?$/;
 
 /** Seconds since 1970 of a date as Docker takes it, with or without time and zone; undefined for other texts. */
@@ -69,17 +50,7 @@ export function secondsOfDate(text: string): number | undefined {
   const zone = match[7] ?? 'Z';
   const offset = zone === 'Z' ? 0 : (zone.startsWith('-') ? -1 : 1) *
     (Number(zone.slice(1, 3)) * 3600 + Number(zone.slice(4)) * 60);
-  return daysOf(year, month, day) * DAY_SECONDS + hour * 3600 + minute * 60 + second - offset;
-}
-
-/** Days from 1970-01-01 to a date, by eras of 400 years that begin on 1 March. */
-function daysOf(year: number, month: number, day: number): number {
-  const marchYear = month <= 2 ? year - 1 : year;
-  const era = Math.floor(marchYear / 400);
-  const yearOfEra = marchYear - era * 400;
-  const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + day - 1;
-  return era * 146_097 + yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear -
-    719_468;
+  return dayNumber(year, month, day) * DAY_SECONDS + hour * 3600 + minute * 60 + second - offset;
 }
 
 /** A length of time as `docker ps` words it. */

@@ -1,7 +1,7 @@
 // The images of a test for the hosts of its lab: one archive that each engine loads, which is in the history, and the
 // programs that only this process has.
 
-import { base64Of, imageArchive } from '@netreel/engine';
+import { imageArchive } from '@netreel/engine';
 import type { Program } from '@netreel/process';
 import { catalogue } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
@@ -43,7 +43,7 @@ export function readImages(images: DefinedImages): OwnImages {
   const read = Object.entries(images).map(([name, image]) => readImage(name, image));
   const programs = read.flatMap((each) => each.programs);
   return {
-    archive: base64Of(imageArchive(read.map(({ image }) => image))),
+    archive: imageArchive(read.map(({ image }) => image)).toBase64(),
     own: programs.map(([name]) => name),
     programs: new Map([...catalogue, ...programs]),
   };

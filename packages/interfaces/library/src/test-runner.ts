@@ -1,7 +1,7 @@
 // Which test is running, as far as its runner tells: what names the recording, and the command that brings it back.
 
 import { basename, relative } from 'node:path';
-import { shellWord } from '@netreel/text';
+import { literalPattern, shellWord } from '@netreel/text';
 
 export interface RunningTest {
   /** Of the file and the test, where they are known. */
@@ -37,7 +37,7 @@ export function runningTest(environment: NodeJS.ProcessEnv = process.env): Runni
   const { testPath, currentTestName: test = '' } = stateOfExpect();
   const script = testPath ?? process.argv[1] ?? '';
   const file = script === '' ? '' : relative(process.cwd(), script);
-  const literal = test.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const literal = literalPattern(test);
   const pattern = environment['VITEST'] === undefined ? literal : forAnyVitest(literal);
   const only = test === '' ? [] : ['-t', shellWord(pattern)];
   const runner =

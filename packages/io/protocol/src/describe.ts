@@ -24,10 +24,6 @@ function formatIpv4(address: number): string {
   return `${address >>> 24}.${(address >>> 16) & 255}.${(address >>> 8) & 255}.${address & 255}`;
 }
 
-function hex(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('hex');
-}
-
 /** Without quotes where a word is a word; shortened where it is long. */
 function formatText(whole: string): string {
   const text = maskPossibleSecretKeys(whole);
@@ -45,7 +41,7 @@ function formatField(kind: FieldKind, value: unknown): string {
     case 'texts': return `[${(value as readonly string[]).map(formatText).join(',')}]`;
     case 'ints': return `[${(value as readonly number[]).join(',')}]`;
     case 'json': return shorten(maskPossibleSecretKeys(JSON.stringify(value)));
-    case 'bytes': return shorten(hex(value as Uint8Array));
+    case 'bytes': return shorten((value as Uint8Array).toHex());
     case 'frame': {
       const { start, end } = value as FrameBytes;
       return `${end - start}B`;
@@ -86,10 +82,10 @@ function fieldToJson(kind: FieldKind, value: unknown): Json {
   switch (kind) {
     case 'mac': return formatMac(value as number);
     case 'ipv4': return formatIpv4(value as number);
-    case 'bytes': return hex(value as Uint8Array);
+    case 'bytes': return (value as Uint8Array).toHex();
     case 'frame': {
       const { buffer, start, end } = value as FrameBytes;
-      return hex(buffer.subarray(start, end));
+      return buffer.subarray(start, end).toHex();
     }
     case 'text': case 'ipv6': case 'int': case 'flag': case 'ns': case 'texts': case 'ints': case 'json':
       return value as Json;

@@ -12,7 +12,7 @@ import type { FromThread, ThreadSettings, ToThread } from './inspector-messages.
 const USUAL_PORT = 9229;
 
 /** Scripts that no debugger steps into. */
-export const SKIPPED = ['^node:', `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
+export const SKIPPED = ['^node:', `^${RegExp.escape(pathToFileURL(SIMULATOR).href)}`];
 
 export class Inspector {
   private constructor(

@@ -1,7 +1,7 @@
 // A copy of a run without its secrets. A file that looks secret keeps its name and size and holds asterisks. Secret
 // values are masked in all records and in the other shared files, by as many asterisks as they have bytes.
 
-import { base64Of, bytesOf, fromBase64, textOf } from '@netreel/docker-api';
+import { bytesOf, fromBase64, textOf } from '@netreel/docker-api';
 import { hostEvents } from '@netreel/host/records';
 import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
 import { maskedScenario, scenarioValues } from '@netreel/scenario';
@@ -92,7 +92,7 @@ export class Redaction {
     if (!BASE64.test(text)) return text;
     const bytes = fromBase64(text);
     const masked = this.maskBytes(bytes);
-    return masked === bytes ? text : base64Of(masked);
+    return masked === bytes ? text : masked.toBase64();
   }
 
   /** Returns `bytes` itself if they hold no secret. */

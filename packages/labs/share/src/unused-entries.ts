@@ -72,7 +72,9 @@ function unusedTimes(scenario: Scenario, setting: string, times: object = {}): s
   // A replica is SERVICE.1 or PROJECT-SERVICE-1, and a stack's service is STACK_SERVICE.
   const isNamed = (name: string): boolean =>
     [name, name.replace(/\.\d+$/, '')].some((each) => names.has(each))
-    || [...names].some((each) => new RegExp(`(?:_${escaped(each)}(?:[._]\\d+)?|-${escaped(each)}-\\d+)$`).test(name));
+    || [...names].some((each) =>
+      new RegExp(`(?:_${RegExp.escape(each)}(?:[._]\\d+)?|-${RegExp.escape(each)}-\\d+)$`).test(name),
+    );
   return entries
     .filter((name) => !isOpen && !isNamed(name))
     .map((name) => `${setting} has no effect for ${name}: nothing has this name${didYouMean(name, [...names])}`);
@@ -103,8 +105,6 @@ function spellingsOfImage(word: string): string[] {
   const repository = name.replace(/^(?:index\.)?docker\.io\//, '').replace(/^library\//, '');
   return [repository, `${repository}:${tag.includes('$') ? '$' : tag}`];
 }
-
-const escaped = (name: string): string => name.replace(/\W/g, '\\$&');
 
 function commandsOf({ steps, meanwhile = [] }: Scenario): string[] {
   return [...steps, ...meanwhile].flatMap((step) => (step.kind === 'command' ? step.command : []));

@@ -22,7 +22,7 @@ export type { LookUp } from './dns/resolver.js';
 export { Nesting, TOO_DEEP } from './nesting.js';
 export { ufwBootLine } from './program/ufw/files.js';
 export { tunnelBootLine } from './program/wireguard/unit.js';
-export { fromBase64, toBase64 } from './program/bytes/base64.js';
+export { fromBase64 } from './program/bytes/base64.js';
 export { hmacSha256, md5, passwordKey, scramKey, sha1, sha256, sha512 } from './program/bytes/hash.js';
 export type { ByteSink, ByteSource } from './program/bytes/streams.js';
 export { fileSink, fileSource, inputSource, outputSink } from './program/bytes/streams.js';

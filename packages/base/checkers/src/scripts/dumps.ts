@@ -73,11 +73,13 @@ function volatileLineOf(one: string, other: string): VolatileLine {
   if (a.length !== b.length || varying.some((place) => place % 2 === 0)) {
     const head = a.slice(0, first < 0 ? a.length : first).join('');
     const [restOfOne, restOfOther] = [one.slice(head.length), other.slice(head.length)];
-    const pattern = `^${escaped(head)}.*${escaped(commonEndOf(restOfOne, restOfOther))}$`;
+    const pattern = `^${RegExp.escape(head)}.*${RegExp.escape(commonEndOf(restOfOne, restOfOther))}$`;
     return { pattern, labels: [labelAt(first < 0 ? a.length : first)], only: [one, other] };
   }
   const lengthAt = (place: number): number => Math.max(1, Math.min(a[place]!.length, b[place]!.length) - SHORTER_BY);
-  const parts = a.map((part, place) => (varying.includes(place) ? `[\\w.:+-]{${lengthAt(place)},}` : escaped(part)));
+  const parts = a.map((part, place) =>
+    varying.includes(place) ? `[\\w.:+-]{${lengthAt(place)},}` : RegExp.escape(part),
+  );
   const isNamed = a.some((part, place) => !varying.includes(place) && /\p{L}/u.test(part));
   return { pattern: `^${parts.join('')}$`, labels: varying.map(labelAt), ...(!isNamed && { only: [one, other] }) };
 }
@@ -88,8 +90,6 @@ function commonEndOf(one: string, other: string): string {
   const first = a.findIndex((part, place) => part !== b[place]);
   return (first < 0 ? a : a.slice(0, first)).reverse().join('');
 }
-
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** The lines of `all` that `taken` lacks. A repeated line counts each time. */
 export function without(all: readonly string[], taken: readonly string[]): string[] {

@@ -157,7 +157,7 @@ function isSameName(old: string, now: string): boolean {
     new RegExp(
       `^${masked
         .split('***')
-        .map((text) => text.replace(/\W/g, '\\$&'))
+        .map((text) => RegExp.escape(text))
         .join('.+')}$`,
       's',
     ).test(other);

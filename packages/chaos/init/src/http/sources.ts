@@ -1,6 +1,7 @@
 // Finds the earlier answer from which a request took a value.
 
 import { headerOf } from '@netreel/scenario';
+import { literalPattern } from '@netreel/text';
 import { HEADER_TOKENS } from './conventions.js';
 import { type Exchange, isPage, isWrite, sentTextOf, textOf } from './exchange.js';
 import { type Place, isFieldName, offersOf } from './offers.js';
@@ -101,7 +102,7 @@ export class Sources {
       // Words with digits may be other tokens.
       const before = text.slice(Math.max(0, at - CONTEXT_LENGTH), at).replace(/^[^]*(?:\d[\w+/-]*|[^ -~]|\$)|^\w+/, '');
       const letters = /^[\w-]+$/.test(value) ? '[\\w-]' : '[\\w+/=.:|~-]';
-      const expression = new RegExp(`${before.replace(/[\\^.*+?()[\]{}|]/g, '\\$&')}(${letters}+)`);
+      const expression = new RegExp(`${literalPattern(before)}(${letters}+)`);
       if (expression.exec(text)?.[1] === value) return { exchange, name, place: String(expression) };
     }
     return undefined;

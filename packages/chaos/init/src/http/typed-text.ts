@@ -9,9 +9,7 @@ export const FREE_TEXT = /^\p{L}[\p{L}\d ,.!?'_-]{2,199}$/u;
 
 /** Matches the text as a whole word. One that ends with a digit is unique enough to match anywhere. */
 export const patternOf = (text: string): RegExp =>
-  new RegExp(/\d$/.test(text) ? escaped(text) : `(?<![\\p{L}\\d])${escaped(text)}(?![\\p{L}\\d])`, 'u');
-
-const escaped = (text: string): string => text.replace(/[.?*+^$()[\]{}|\\]/g, '\\$&');
+  new RegExp(/\d$/.test(text) ? RegExp.escape(text) : `(?<![\\p{L}\\d])${RegExp.escape(text)}(?![\\p{L}\\d])`, 'u');
 
 /** The texts in a write that a person has probably typed, the likeliest first. */
 export function typedTextsOf(all: readonly Exchange[], write: Exchange): string[] {

@@ -12,7 +12,6 @@ import {
   PING_HEADERS,
   type Target,
   answerBody,
-  base64Of,
   bodyLimit,
   bytesOf,
   documentOf,
@@ -162,7 +161,7 @@ export class ClientConnection {
     }
     const archive = isArchive(request.method, path);
     const read = archive
-      ? { body: null, ...(request.body.length > 0 && { content: base64Of(request.body) }) }
+      ? { body: null, ...(request.body.length > 0 && { content: request.body.toBase64() }) }
       : documentOf(textOf(request.body), request.field('content-type') ?? '', request.method, path);
     if ('status' in read) answer.answered({ status: read.status, body: { message: read.message } });
     else this.call = this.door.call(requestOf(request, target, read), answer);

@@ -1,7 +1,7 @@
 // docker cp, diff, export: files of containers as archives.
 
 import type { Operation } from '@netreel/sim';
-import { base64Of, bytesOf, containerNotice, fromBase64, isRefusal, type Engine, type Refusal } from '@netreel/engine';
+import { bytesOf, containerNotice, fromBase64, isRefusal, type Engine, type Refusal } from '@netreel/engine';
 import type { Actor } from '../actor.js';
 import { answer, failure, refused } from '../answer.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
@@ -18,13 +18,13 @@ export const ARCHIVE_ACTIONS: readonly Route<Actor>[] = [
 
 /** An archive as an answer. */
 export function archiveAnswer(bytes: Uint8Array, type = 'application/x-tar'): ApiAnswer {
-  return { status: 200, body: null, content: { type, base64: base64Of(bytes) } };
+  return { status: 200, body: null, content: { type, base64: bytes.toBase64() } };
 }
 
 const STAT_HEADER = 'X-Docker-Container-Path-Stat';
 
 function statHeader(stat: JsonObject): { readonly [name: string]: string } {
-  return { [STAT_HEADER]: base64Of(bytesOf(JSON.stringify(stat))) };
+  return { [STAT_HEADER]: bytesOf(JSON.stringify(stat)).toBase64() };
 }
 
 const pathFlaw = (request: ApiRequest): ApiAnswer | undefined =>

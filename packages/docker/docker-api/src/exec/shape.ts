@@ -1,6 +1,6 @@
 // Execs: what clients send, and what inspect shows.
 
-import { base64Of, bytesOf, parseDetachKeys, type ExecRow, type ExecSpec } from '@netreel/engine';
+import { bytesOf, parseDetachKeys, type ExecRow, type ExecSpec } from '@netreel/engine';
 import { flagOf, textOf, textsOf, type JsonObject } from '../json.js';
 
 /** Body of POST /containers/{id}/exec. */
@@ -21,6 +21,6 @@ export function execShape(exec: ExecRow): JsonObject {
       ...(spec.user === '' ? {} : { user: spec.user }) },
     OpenStdin: spec.attachStdin, OpenStderr: spec.attachStderr, OpenStdout: spec.attachStdout, CanRemove: false,
     ContainerID: exec.container, Pid: exec.pid,
-    DetachKeys: spec.detachKeys === undefined ? '' : base64Of(bytesOf(parseDetachKeys(spec.detachKeys)!)),
+    DetachKeys: spec.detachKeys === undefined ? '' : bytesOf(parseDetachKeys(spec.detachKeys)!).toBase64(),
   };
 }

@@ -1,7 +1,6 @@
 // The root certificate of a cluster as a client shows it: one in form (RFC 5280, a P-256 key, PEM), drawn from the
 // cluster's identity. Nodes of a lab do not use it: nobody has its key, and its signature says nothing.
 
-import { base64Of } from '@netreel/engine';
 import { hexId, type SimTime } from '@netreel/sim';
 import { rfc3339 } from '../time.js';
 
@@ -47,10 +46,11 @@ export function rootCertificate(identity: string, createdAt: SimTime): RootCerti
     ...der(0xa3, der(SEQUENCE, extensions(drawn('key', 40)))),
   ]);
   const signature = der(SEQUENCE, [...positive(`1${drawn('r', 63)}`), ...positive(`1${drawn('s', 63)}`)]);
-  const text = base64Of(Uint8Array.from(der(SEQUENCE, [...body, ...algorithm, ...der(BIT_STRING, [0, ...signature])])));
+  const signed = der(SEQUENCE, [...body, ...algorithm, ...der(BIT_STRING, [0, ...signature])]);
+  const text = Uint8Array.from(signed).toBase64();
   const lines = text.match(new RegExp(`.{1,${LINE}}`, 'g')) ?? [];
   return { TrustRoot: `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
-    CertIssuerSubject: base64Of(Uint8Array.from(name)), CertIssuerPublicKey: base64Of(Uint8Array.from(key)) };
+    CertIssuerSubject: Uint8Array.from(name).toBase64(), CertIssuerPublicKey: Uint8Array.from(key).toBase64() };
 }
 
 /** Signs certificates and lists, is an authority, and has this key's identifier. */

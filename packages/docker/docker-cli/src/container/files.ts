@@ -1,7 +1,6 @@
 // docker diff, export, commit and cp.
 
-import { base64Of, fromBase64, readArchive, textOf as textOfBytes, writeArchive, type ApiRequest,
-  type ArchiveEntry }
+import { fromBase64, readArchive, textOf as textOfBytes, writeArchive, type ApiRequest, type ArchiveEntry }
   from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { between, type Command, type Invocation, exactly } from '../command.js';
@@ -124,7 +123,7 @@ function splitPlace(text: string): Place {
 /** Files as a request carries them. */
 export function archived({ files }: CliContext, entries: readonly ArchiveEntry[]): Pick<ApiRequest, 'archive'>
   | Pick<ApiRequest, 'content'> {
-  return files?.isNear === true ? { archive: entries } : { content: base64Of(writeArchive(entries)) };
+  return files?.isNear === true ? { archive: entries } : { content: writeArchive(entries).toBase64() };
 }
 
 export function filesOf({ files }: CliContext): ClientFiles {
@@ -176,7 +175,7 @@ function* copyIn(context: CliContext, from: string, to: Place, follows: boolean)
 /** Standard input holds an archive, which the engine unpacks as it is. */
 function* extractInput(context: CliContext, { container, path }: Place): Conversation<number> {
   const answer = yield* ask({ ...request('PUT', `/containers/${container}/archive`, { path,
-    noOverwriteDirNonDir: 'true' }), content: base64Of(readFile(context, standardInput(context))) });
+    noOverwriteDirNonDir: 'true' }), content: readFile(context, standardInput(context)).toBase64() });
   if (!succeeded(answer)) throw refusalOf(answer);
   return 0;
 }

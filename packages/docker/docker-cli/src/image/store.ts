@@ -1,6 +1,6 @@
 // docker tag, history, save, load and import.
 
-import { base64Of, fromBase64 } from '@netreel/docker-api';
+import { fromBase64 } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { atLeast, between, type Command, exactly, none } from '../command.js';
 import { readFile, standardInput, writeArchiveTo, writesToTerminal } from '../container/files.js';
@@ -128,7 +128,7 @@ export const imageLoad: Command = {
     const file = flags.text('input') || piped;
     const bytes = file === '' ? new Uint8Array(0) : readFile(context, file);
     if (bytes.length === 0) refuse('requested load from stdin, but stdin is empty');
-    const content = base64Of(bytes);
+    const content = bytes.toBase64();
     const answer = demand(yield* ask({ ...request('POST', '/images/load', { quiet: '1' }), content }));
     for (const message of messagesOf(answer)) {
       const error = textOf(dig(message, 'errorDetail', 'message'));
@@ -150,7 +150,7 @@ export const imageImport: Command = {
 `),
   words: between(1, 2),
   *run({ flags, words, context, output }) {
-    const content = base64Of(readFile(context, words[0] === '-' ? standardInput(context) : words[0]!));
+    const content = readFile(context, words[0] === '-' ? standardInput(context) : words[0]!).toBase64();
     const answer = demand(yield* ask({ ...request('POST', '/images/create', { fromSrc: '-', repo: words[1] ?? '',
       message: flags.text('message'), changes: flags.list('change').join('\n') }), content }));
     for (const message of messagesOf(answer)) output.line(textOf(dig(message, 'status')));

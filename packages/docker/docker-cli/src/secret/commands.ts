@@ -1,6 +1,6 @@
 // docker secret and docker config: two nouns with the same verbs.
 
-import { base64Of, fromBase64, textOf as textOfBytes } from '@netreel/docker-api';
+import { fromBase64, textOf as textOfBytes } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { atLeast, between, type Command, exactly, none } from '../command.js';
 import { standardInput } from '../container/files.js';
@@ -45,7 +45,7 @@ function createCommand(noun: SecretNoun): Command {
       if (driver === '' && words[1] === undefined) refuse('secret file is required');
       const { body } = yield* command('POST', `/${noun}s/create`, {}, { Name: words[0]!,
         Labels: jsonRecord(pairsOf(flags.list('label'))), ...(driver === ''
-          ? { Data: base64Of(readContent(context, noun, words[1]!)) } : { Driver: { Name: driver } }),
+          ? { Data: readContent(context, noun, words[1]!).toBase64() } : { Driver: { Name: driver } }),
         ...(flags.changed('template-driver') ? { Templating: { Name: flags.text('template-driver') } } : {}) });
       output.line(textOf(dig(body, 'ID')));
       return 0;

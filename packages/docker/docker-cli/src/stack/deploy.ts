@@ -1,6 +1,5 @@
 // docker stack deploy and docker stack config: a compose file as a swarm's networks, secrets, configs and services.
 
-import { base64Of } from '@netreel/docker-api';
 import { type Json, reportCaveat } from '@netreel/sim';
 import { type Command, exactly, type Invocation, none } from '../command.js';
 import { type Composition, loadComposition } from './file/load.js';
@@ -240,7 +239,7 @@ function* storeFiles({ context, output }: Invocation, stack: string, composition
 function fileSpec(context: CliContext, stack: string, name: string, config: JsonRecord): JsonRecord {
   const { driver, driver_opts: options, template_driver: template } = config;
   return { Name: name, Labels: stackLabels(stack, config['labels']) as Json,
-    ...(driver === undefined ? { Data: base64Of(readFile(context, textOf(config['file']))) }
+    ...(driver === undefined ? { Data: readFile(context, textOf(config['file'])).toBase64() }
       : { Driver: { Name: driver, ...(options === undefined ? {} : { Options: options }) } }),
     ...(template === undefined ? {} : { Templating: { Name: template } }) };
 }

@@ -1,4 +1,4 @@
-import { base64Of, byteCount, bytesOf, fromBase64, textOf } from './bytes.js';
+import { byteCount, bytesOf, fromBase64, textOf } from './bytes.js';
 import { digestOf } from './digest.js';
 import { fileEntry, readArchive, writeArchive, type ArchiveEntry } from './tar.js';
 
@@ -36,7 +36,7 @@ describe('bytes of files', () => {
   test('come back whatever they are', () => {
     const all = new Uint8Array(4096).map((_, at) => (at * 167 + (at >> 5)) & 255);
     expect([...bytesOf(textOf(all))]).toEqual([...all]);
-    expect([...fromBase64(base64Of(all))]).toEqual([...all]);
+    expect([...fromBase64(all.toBase64())]).toEqual([...all]);
     expect(byteCount(textOf(all))).toBe(4096);
   });
 

@@ -1,4 +1,4 @@
-import { base64Of, bytesOf, byteCount, fromBase64, textOf } from './bytes.js';
+import { bytesOf, byteCount, fromBase64, textOf } from './bytes.js';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
@@ -21,6 +21,6 @@ it.each([
   [4, 'AAECAw=='],
 ])('%d bytes in base64', (count, text) => {
   const raw = Uint8Array.from({ length: count }, (_, value) => value);
-  expect(base64Of(raw)).toBe(text);
+  expect(raw.toBase64()).toBe(text);
   expect([...fromBase64(text)]).toEqual([...raw]);
 });

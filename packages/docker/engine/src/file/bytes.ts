@@ -1,6 +1,8 @@
 // Texts of files as bytes and back, and base64 (RFC 4648). A byte that is no part of UTF-8 stands in a text as one
 // lone surrogate from 0xdc80 to 0xdcff, so that any file survives.
 
+import { NO_BASE64_DIGIT, bytesOfDigits } from '@netreel/text';
+
 const ESCAPED = 0xdc00;
 
 /** How many bytes a text takes. */
@@ -110,41 +112,5 @@ function pushPoint(units: number[], bytes: Uint8Array, at: number, length: numbe
   else units.push(0xd800 + ((code - 0x10000) >> 10), ESCAPED + ((code - 0x10000) & 0x3ff));
 }
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const DIGITS = Uint8Array.from(ALPHABET, (digit) => digit.charCodeAt(0));
-const FILLER = '='.charCodeAt(0);
-
-export function base64Of(bytes: Uint8Array): string {
-  const digits = new Uint8Array(Math.ceil(bytes.length / 3) * 4);
-  let to = 0;
-  for (let at = 0; at < bytes.length; at += 3) {
-    const word = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    const left = bytes.length - at;
-    digits[to++] = DIGITS[word >> 18]!;
-    digits[to++] = DIGITS[(word >> 12) & 63]!;
-    digits[to++] = left > 1 ? DIGITS[(word >> 6) & 63]! : FILLER;
-    digits[to++] = left > 2 ? DIGITS[word & 63]! : FILLER;
-  }
-  return WHOLE.decode(digits);
-}
-
-const VALUES: readonly number[] = Array.from({ length: 128 }, (_, code) =>
-  ALPHABET.indexOf(String.fromCharCode(code)));
-
 /** The bytes of a base64 text; what is no digit of it is passed over. */
-export function fromBase64(text: string): Uint8Array {
-  const bytes = new Uint8Array((text.length * 3) >> 2);
-  let to = 0;
-  let word = 0;
-  let bits = 0;
-  for (let at = 0; at < text.length; at++) {
-    const value = VALUES[text.charCodeAt(at)] ?? -1;
-    if (value < 0) continue;
-    word = ((word << 6) | value) & 0xffffff;
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    bytes[to++] = (word >> bits) & 0xff;
-  }
-  return bytes.subarray(0, to);
-}
+export const fromBase64 = (text: string): Uint8Array => bytesOfDigits(text.replace(NO_BASE64_DIGIT, ''));

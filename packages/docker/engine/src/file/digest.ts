@@ -10,5 +10,5 @@ export function digestOf(bytes: Uint8Array): string {
 }
 
 export function hexDigest(bytes: Uint8Array): string {
-  return [...sha256(bytes)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return sha256(bytes).toHex();
 }

@@ -2,7 +2,7 @@
 // outside they tell in a few words.
 
 import type { Json } from '@netreel/sim';
-import { base64Of, fromBase64, isText, textOf } from './bytes.js';
+import { fromBase64, isText, textOf } from './bytes.js';
 import { type FileContent, type KeptContent, bytesIn } from './content.js';
 
 const LEAST = 4096;
@@ -14,7 +14,7 @@ export function packed(content: FileContent): Json {
   if (typeof content === 'string') return packedText(content);
   if ('digest' in content) return content;
   const bytes = bytesIn(content);
-  return isText(bytes) ? packedText(textOf(bytes)) : { base64: base64Of(bytes) };
+  return isText(bytes) ? packedText(textOf(bytes)) : { base64: bytes.toBase64() };
 }
 
 export function packedText(text: string): Json {

@@ -58,13 +58,6 @@ export class UserRegistry {
       closeSync(file);
     }
   }
-
-  /** Commands up to 0.10.0 take no lock, and name their server in their own file. */
-  unlockedEndpoints(): readonly Endpoint[] {
-    return readdirSync(this.folder).flatMap(
-      (name) => readJson<{ endpoint?: Endpoint }>(join(this.folder, name))?.endpoint ?? [],
-    );
-  }
 }
 
 /** Undefined if the file is missing or empty. */

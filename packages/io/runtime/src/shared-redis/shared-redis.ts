@@ -77,10 +77,6 @@ export class SharedRedis {
 
   private async join(): Promise<ServerFailure | undefined> {
     const { users, dataDir } = this;
-    for (const endpoint of users.unlockedEndpoints()) {
-      if ((await probeRedis(endpoint)) !== 'serving') continue;
-      return failure(`a lab or a command of an earlier release uses the Redis in ${dataDir}; end it first`);
-    }
     const startedMs = wallClock.nowMs();
     for (let heardMs = startedMs; wallClock.nowMs() < Math.min(heardMs + LISTEN_MS, startedMs + LOADING_MS);) {
       const lock = this.tryLock();

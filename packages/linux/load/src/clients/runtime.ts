@@ -1,7 +1,6 @@
 // What clients need of the place where they run: a process in the lab, or the process of a test.
 
 import { type AddedLoad, type ReadOrder, type RequestEnd, bytesOf } from '@netreel/process';
-import { toBase64 } from '@netreel/programs';
 import type { Caveat, Operation, SimTime } from '@netreel/sim';
 import type { Completion, Reply } from './answer.js';
 import type { HistoryPart, Invocation } from '@netreel/checkers';
@@ -35,7 +34,7 @@ export function placeholdersOf(call: Call, plan: ClientsPlan): Record<string, st
   return Object.fromEntries(
     [...OPERATION_PLACEHOLDERS, ...FEED_PLACEHOLDERS.filter((name) => name in call)].map((name) => {
       const text = String((call[name as keyof Call] ?? '') as string | number);
-      return [name, isEncoded(name, plan) ? toBase64(bytesOf(text)) : text];
+      return [name, isEncoded(name, plan) ? bytesOf(text).toBase64() : text];
     }),
   );
 }

@@ -1,6 +1,7 @@
 // Takes a value out of an answer, for later requests.
 
 import type { HttpAddress } from '@netreel/programs';
+import { literalPattern } from '@netreel/text';
 import { extracted } from '../clients/answer.js';
 import { filledText } from './fill.js';
 import { pageFields } from './page-fields.js';
@@ -27,9 +28,8 @@ export function savedValue(source: ValueSource, answer: AnswerParts, values: Val
 /** In an expression, `${name}` stands for that value as a literal text. */
 function filledPlace(place: ValuePlace, values: Values): ValuePlace {
   if ('path' in place) return place;
-  const expression = place.expression.replace(
-    /(?<!\\)\$\{(\w+)\}/g,
-    (all, name: string) => values.get(name)?.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') ?? all,
+  const expression = place.expression.replace(/(?<!\\)\$\{(\w+)\}/g, (all, name: string) =>
+    values.has(name) ? literalPattern(values.get(name)!) : all,
   );
   return { ...place, expression };
 }

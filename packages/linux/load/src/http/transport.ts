@@ -2,7 +2,7 @@
 
 import type { StreamSocket } from '@netreel/kernel';
 import { type Sys, byteCount, bytesOf } from '@netreel/process';
-import { AnswerReader, type HttpAddress, type HttpHead, type ReadFailure, originOf, toBase64 } from '@netreel/programs';
+import { AnswerReader, type HttpAddress, type HttpHead, type ReadFailure, originOf } from '@netreel/programs';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import type { NoAnswer } from '../clients/answer.js';
 import { type Deadline, sendUntil } from '../deadline.js';
@@ -141,7 +141,7 @@ function messageOf({ method, address, headers, body }: HttpRequest, keepsAlive: 
   let head = `${method} ${address.path} HTTP/1.1\r\n`;
   head += usual('Host', address.named) + usual('User-Agent', 'load') + usual('Accept', '*/*');
   head += usual('Connection', keepsAlive ? 'keep-alive' : 'close');
-  if (address.user !== undefined) head += usual('Authorization', `Basic ${toBase64(bytesOf(address.user))}`);
+  if (address.user !== undefined) head += usual('Authorization', `Basic ${bytesOf(address.user).toBase64()}`);
   if (body !== undefined) head += usual('Content-Type', contentTypeOf(body));
   if (body !== undefined || (method !== 'GET' && method !== 'HEAD')) {
     head += usual('Content-Length', String(byteCount(body ?? '')));

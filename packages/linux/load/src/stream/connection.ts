@@ -1,7 +1,7 @@
 // One connection of a stream, from its handshake to its end.
 
 import { type Sys, bytesOf } from '@netreel/process';
-import { toBase64, writableOf } from '@netreel/programs';
+import { writableOf } from '@netreel/programs';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { Awaited } from '../clients/awaited.js';
 import type { Deadline } from '../deadline.js';
@@ -55,7 +55,7 @@ export class StreamConnection {
       plan,
       position: { lastId },
     } = this;
-    const key = toBase64(this.randomBytes(KEY_BYTES));
+    const key = this.randomBytes(KEY_BYTES).toBase64();
     const fields =
       plan.kind === 'events'
         ? { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) }

@@ -13,8 +13,7 @@ const LENGTH_64 = 127;
 const GUID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 
 export function acceptsKey(key: string, accept: string): boolean {
-  const digits = [...fromBase64(accept)].map((byte) => byte.toString(16).padStart(2, '0'));
-  return digits.join('') === sha1(bytesOf(key + GUID));
+  return fromBase64(accept).toHex() === sha1(bytesOf(key + GUID));
 }
 
 export class FrameDecoder {

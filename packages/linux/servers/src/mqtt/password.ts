@@ -1,6 +1,6 @@
 // Passwords as mosquitto_passwd writes them: `$7$ITERATIONS$SALT$KEY`, and the older `$6$SALT$HASH`.
 
-import { fromBase64, toBase64, passwordKey, sha512 } from '@netreel/programs';
+import { fromBase64, passwordKey, sha512 } from '@netreel/programs';
 
 const ITERATIONS_MAX = 1000;
 
@@ -11,10 +11,10 @@ const KNOWN_MAX = 1000;
 function keyOf(hash: string, password: Uint8Array): string | undefined {
   const [, kind, first = '', second = '', third = ''] = hash.split('$');
   if (kind === '6')
-    return toBase64(sha512(Uint8Array.of(...password, ...fromBase64(first)))) === second ? second : undefined;
+    return sha512(Uint8Array.of(...password, ...fromBase64(first))).toBase64() === second ? second : undefined;
   const iterations = Number(first);
   if (kind !== '7' || !Number.isInteger(iterations) || iterations < 1 || iterations > ITERATIONS_MAX) return undefined;
-  return toBase64(passwordKey(password, fromBase64(second), iterations)) === third ? third : undefined;
+  return passwordKey(password, fromBase64(second), iterations).toBase64() === third ? third : undefined;
 }
 
 export function passwordMatches(hash: string, password: Uint8Array): boolean {
@@ -30,5 +30,5 @@ export function passwordMatches(hash: string, password: Uint8Array): boolean {
 
 /** The hash of a new password, as it follows the user's name in the file. */
 export function hashedPassword(password: Uint8Array, salt: Uint8Array): string {
-  return `$7$101$${toBase64(salt)}$${toBase64(passwordKey(password, salt, 101))}`;
+  return `$7$101$${salt.toBase64()}$${passwordKey(password, salt, 101).toBase64()}`;
 }

@@ -1,6 +1,7 @@
 // The language of Traefik's rules and constraints: Host(`a`) && !PathPrefix(`/b`). The syntaxes of version 2 and 3.
 
 import { type Effort, goExpression } from '@netreel/patterns';
+import { literalPattern } from '@netreel/text';
 import { type ProxyRequest, pathOf } from '../proxy/forward.js';
 import { type Visit, isWithin } from '../proxy/visit.js';
 
@@ -84,9 +85,7 @@ function fromTemplate(template: string, segment: string): string {
   return `^${template
     .split(TEMPLATE)
     .map((part, at) =>
-      at % 2 === 0
-        ? part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-        : `(?:${part.slice(1, -1).replace(/^\w+:?/, '') || segment})`,
+      at % 2 === 0 ? literalPattern(part) : `(?:${part.slice(1, -1).replace(/^\w+:?/, '') || segment})`,
     )
     .join('')}`;
 }

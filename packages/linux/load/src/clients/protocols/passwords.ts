@@ -1,6 +1,6 @@
 // How the SQL clients prove that they know a password. In all texts, a character is a byte.
 
-import { fromBase64, hmacSha256, md5, scramKey, sha1, sha256, toBase64 } from '@netreel/programs';
+import { fromBase64, hmacSha256, md5, scramKey, sha1, sha256 } from '@netreel/programs';
 import { Refusal, bytesIn, characters, integer, integerAt } from './connection.js';
 import type { Draw } from './sql.js';
 
@@ -20,7 +20,7 @@ export const md5Response = (user: string, password: string, salt: string): strin
 
 /** The client's two messages of SCRAM-SHA-256 (RFC 5802, RFC 7677), without channel binding. */
 export function scramExchange(password: string, draw: Draw): { first: string; finalFor(serverFirst: string): string } {
-  const bare = `n=,r=${toBase64(bytesIn(randomText(18, draw)))}`;
+  const bare = `n=,r=${bytesIn(randomText(18, draw)).toBase64()}`;
   return {
     first: `n,,${bare}`,
     finalFor(serverFirst) {
@@ -30,7 +30,7 @@ export function scramExchange(password: string, draw: Draw): { first: string; fi
       const clientKey = hmacOf(salted, 'Client Key');
       const withoutProof = `c=biws,r=${nonce!}`;
       const signature = hmacOf(sha256Of(clientKey), [bare, serverFirst, withoutProof].join());
-      return `${withoutProof},p=${toBase64(bytesIn(xor(clientKey, signature)))}`;
+      return `${withoutProof},p=${bytesIn(xor(clientKey, signature)).toBase64()}`;
     },
   };
 }

@@ -55,16 +55,9 @@ export function resolveAddress(base: HttpAddress, reference: string): HttpAddres
 function resolvePath(path: string, reference: string): string | undefined {
   const origin = 'http://host.invalid';
   try {
-    const href = new URL(portable(reference), origin + portable(path)).href.split('#')[0]!;
+    const href = new URL(reference, origin + path).href.split('#')[0]!;
     return href.startsWith(`${origin}/`) ? href.slice(origin.length) : undefined;
   } catch {
     return undefined;
   }
 }
-
-/**
- * A spelling that all versions of Node.js resolve alike. Node.js 20 leaves `^` unencoded, and misses
- * the dot segment of `/a/.b/..` unless it is written with `%2e`.
- */
-const portable = (reference: string): string => reference.replace(/^[^?#]*/, (path) =>
-  path.replaceAll('^', '%5E').replace(/(?<=^|\/)\.(?=\.?(?:\/|$))/g, '%2e'));

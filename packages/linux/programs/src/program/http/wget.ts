@@ -6,7 +6,6 @@ import { formatIpv4 } from '@netreel/wire';
 import { resolve } from '../../dns/resolver.js';
 import { type ParsedOptions, busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText, sendAll } from '../stream/stream.js';
-import { encodeBase64 } from '../text/lines.js';
 import { type HttpAddress, parseAddress, resolveAddress } from './address.js';
 import { AnswerReader, type HttpHead } from './answer.js';
 
@@ -113,7 +112,7 @@ class Download {
       ...(named.has('user-agent') ? [] : [`User-Agent: ${values.get('U') ?? 'Wget'}`]),
       'Connection: close',
       ...(address.user && !named.has('authorization')
-        ? [`Authorization: Basic ${encodeBase64(bytesOf(address.user))}`] : []),
+        ? [`Authorization: Basic ${bytesOf(address.user).toBase64()}`] : []),
       ...repeated.get('H') ?? []];
     if (data === undefined) return `${lines.join('\r\n')}\r\n\r\n`;
     if (!named.has('content-type')) lines.push('Content-Type: application/x-www-form-urlencoded');

@@ -2,6 +2,7 @@
 
 import { ProgramFailure, type Sys, bytesOf, textOf } from '@netreel/process';
 import { MILLISECOND, type Operation } from '@netreel/sim';
+import { NO_BASE64_DIGIT } from '@netreel/text';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { wholeNumber } from './numbers.js';
 import { type TextFile, linesOf, openInput, readFiles } from './input.js';
@@ -115,15 +116,13 @@ function piecesOf(text: string, width: number): string[] {
   return pieces;
 }
 
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
 export function* base64(sys: Sys, argv: readonly string[]): Operation<number> {
   let wrong = false;
   const exitCode = yield* over(sys, argv, 'd', 'w', (files, { flags, values }) => {
     const text = files.map((file) => file.text).join('');
     if (!flags.has('d')) {
       const width = wholeNumber(values.get('w') ?? '76');
-      const digits = encodeBase64(bytesOf(text));
+      const digits = bytesOf(text).toBase64();
       return width === 0 || digits === '' ? digits : terminated(piecesOf(digits, width));
     }
     const bytes = decodeBase64(text.replace(/\s/g, ''));
@@ -136,29 +135,7 @@ export function* base64(sys: Sys, argv: readonly string[]): Operation<number> {
   return 1;
 }
 
-export function encodeBase64(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const group = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    text += [18, 12, 6,
-      0].map((shift, place) => (at + place > bytes.length ? '=' : DIGITS[(group >> shift) & 63]!)).join('');
-  }
-  return text;
-}
-
 function decodeBase64(text: string): Uint8Array | undefined {
-  const plain = text.replace(/=+$/, '');
-  const bytes: number[] = [];
-  let held = 0;
-  let bits = 0;
-  for (const char of plain) {
-    const digit = DIGITS.indexOf(char);
-    if (digit < 0) return undefined;
-    held = ((held << 6) | digit) & 0xffff;
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    bytes.push((held >> bits) & 255);
-  }
-  return bits === 6 ? undefined : Uint8Array.from(bytes);
+  const digits = text.replace(/=+$/, '');
+  return digits.length % 4 === 1 || digits.search(NO_BASE64_DIGIT) >= 0 ? undefined : Uint8Array.fromBase64(digits);
 }

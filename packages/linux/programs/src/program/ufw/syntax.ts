@@ -46,7 +46,7 @@ export function readRules(
   const pairs = targets.flatMap((to) =>
     (to.app && to.app === sources[0]!.app ? [to] : sources).map((from) => ({ from, to })),
   );
-  const comment = [...bytesOf(clause('comment'))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  const comment = bytesOf(clause('comment')).toHex();
   const usable = versions.filter(
     (each) => each === 4 || (files.isOn('IPV6') && !/^(ipv6|igmp)$/.test(clause('proto'))),
   );

@@ -2,7 +2,7 @@
 
 import { x25519 } from '@noble/curves/ed25519.js';
 import type { Sys } from '@netreel/process';
-import { fromBase64, toBase64 } from '../bytes/base64.js';
+import { fromBase64 } from '../bytes/base64.js';
 
 const KEY_BYTES = 32;
 
@@ -10,14 +10,14 @@ export const isKey = (text: string): boolean => /^[A-Za-z\d+/]{42}[AEIMQUYcgkosw
 
 /** Follows from the lab's seed, so it is of no use outside the lab. */
 export const randomKey = ({ draws }: Sys): string =>
-  toBase64(Uint8Array.from({ length: KEY_BYTES }, () => draws.below(256)));
+  Uint8Array.from({ length: KEY_BYTES }, () => draws.below(256)).toBase64();
 
-export const publicKeyOf = (privateKey: string): string => toBase64(x25519.getPublicKey(fromBase64(privateKey)));
+export const publicKeyOf = (privateKey: string): string => x25519.getPublicKey(fromBase64(privateKey)).toBase64();
 
 /** RFC 7748 section 5. */
 export function clamped(key: string): string {
   const bytes = fromBase64(key);
   bytes[0] = bytes[0]! & 248;
   bytes[31] = (bytes[31]! & 127) | 64;
-  return toBase64(bytes);
+  return bytes.toBase64();
 }

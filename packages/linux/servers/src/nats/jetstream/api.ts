@@ -1,6 +1,5 @@
 // JetStream's API, on the subjects below `$JS.API`.
 
-import { toBase64 } from '@netreel/programs';
 import { momentText } from '../moment.js';
 import type { Message } from '../operation.js';
 import { covers } from '../subjects.js';
@@ -148,7 +147,7 @@ function getMessage(request: ApiRequest): Fields {
   const message = wanted(streamOf(request, 3), request.given);
   if (message === undefined) throw new Refused(NO_MESSAGE);
   const { subject, sequence, payload, headerLength, at } = message;
-  const text = (part: string): string => toBase64(unpacked(part));
+  const text = (part: string): string => unpacked(part).toBase64();
   return {
     message: {
       subject,

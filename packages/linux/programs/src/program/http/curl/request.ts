@@ -1,7 +1,6 @@
 // The request that curl sends: lines in its order, headers of the user in the place of its own.
 
 import { bytesOf } from '@netreel/process';
-import { encodeBase64 } from '../../text/lines.js';
 import type { HttpAddress } from '../address.js';
 import type { CurlOptions } from './options.js';
 
@@ -20,7 +19,7 @@ export function requestText(options: CurlOptions, address: HttpAddress, body: st
   const user = values.get('u') ?? address.user;
   const json = options.data.some(([option]) => option === '+json');
   const own: (readonly [string, string])[] = [['Host', address.named],
-    ...(user === undefined ? [] : [['Authorization', `Basic ${encodeBase64(bytesOf(user))}`] as const]),
+    ...(user === undefined ? [] : [['Authorization', `Basic ${bytesOf(user).toBase64()}`] as const]),
     ['User-Agent', values.get('A') ?? 'curl/7.88.1'], ['Accept', json ? 'application/json' : '*/*'],
     ...(values.has('e') ? [['Referer', values.get('e')!] as const] : []),
     ...(values.has('b') ? [['Cookie', values.get('b')!] as const] : [])];
