@@ -10,6 +10,8 @@ import { allCommands } from '../docs/command-reference.js';
 
 const folder = temporaryFolder();
 const home = join(folder, '.netreel');
+/** For an input that the search for leaks must not find. */
+const apart = temporaryFolder();
 
 /** Each secret has this word. None looks random, so only its place or origin shows it to be one. */
 const MARKER = 'quokka';
@@ -266,9 +268,10 @@ it('diff masks the fields of records before it cuts them', async () => {
   // An excerpt begins 24 characters before the difference, and has 80.
   const password = `${'a'.repeat(30)}-${MARKER}`;
   const runOf = async (word: string, other: string): Promise<string> => {
-    const line = `DB_PASSWORD=${password} true ${'.'.repeat(12)} ${word} ${'.'.repeat(34)} API_TOKEN=${other}-${password}`;
-    writeFileSync(join(home, 'long.yaml'), JSON.stringify({ hosts: 1, steps: [{ host1: line }] }));
-    return lastObject<{ run: string }>(await netreel(['run', join(home, 'long.yaml'), '--json'], { home })).run;
+    const command = `true ${'.'.repeat(12)} ${word} ${'.'.repeat(34)}`;
+    const line = `DB_PASSWORD=${password} ${command} API_TOKEN=${other}-${password}`;
+    writeFileSync(join(apart, 'long.yaml'), JSON.stringify({ hosts: 1, steps: [{ host1: line }] }));
+    return lastObject<{ run: string }>(await netreel(['run', join(apart, 'long.yaml'), '--json'], { home })).run;
   };
   const first = await runOf('one', MARKER);
   const inWord = await call(`diff ${first} ${await runOf('two', MARKER)}`);
