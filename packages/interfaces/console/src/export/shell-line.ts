@@ -43,7 +43,7 @@ export function curlLine(
   return body === null ? curl : `${curl} --json ${shellWord(json)}`;
 }
 
-/** A command that prints the input with its pauses, and then runs `end`. Keystrokes at a terminal are joined into lines. */
+/** A command that prints the input with its pauses, and then runs `end`. Keys at a terminal are joined into lines. */
 export function inputLine(start: SimTime, input: readonly Input[], isTerminal: boolean, end?: string): string {
   const commands: string[] = [];
   let [last, pending] = [start, ''];
