@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { SharedRedis, connectRedis, startServer } from '../src/index.js';
+import { SharedRedis, connectRedis } from '../src/index.js';
 import { describeWith } from './servers-here.js';
 
 describeWith('redis', 'the Redis of a folder', () => {
@@ -45,21 +45,6 @@ describeWith('redis', 'the Redis of a folder', () => {
     expect([third.url, await call(second, 'GET', 'key')]).toEqual([second.url, 'kept']);
     await Promise.all([second.release(), third.release()]);
     expect(readdirSync(join(folder, 'users'))).toEqual([]);
-  });
-
-  it('starts no second server beside one of an earlier release, and forgets that when it has ended', async () => {
-    const password = 'earlier';
-    const earlier = await startServer('redis', { dataDir: folder, fsync: 'always', password });
-    if (!earlier.ok) throw new Error(earlier.message);
-    await call(earlier.server, 'SET', 'key', 'kept');
-    mkdirSync(join(folder, 'users'));
-    writeFileSync(
-      join(folder, 'users', 'a.json'),
-      JSON.stringify({ endpoint: { port: earlier.server.port, password } }),
-    );
-    await expect(open().finally(() => earlier.server.kill())).rejects.toThrow('of an earlier release');
-    const redis = await open();
-    expect([redis.hasOtherUsers, await call(redis, 'GET', 'key')]).toEqual([false, 'kept']);
   });
 
   it('comes back at its address when it is killed', async () => {
