@@ -24,8 +24,8 @@ export function makeImages({ address, docker }: TestEngine, folder: string, comp
   const tracked = run(['git', 'ls-files', '-z']).split('\0').filter(Boolean);
   for (const file of tracked) cpSync(join(ROOT, file), join(context, file));
   run(['npm', 'pkg', 'set', 'repository=github:example/netreel'], context);
-  copyPrograms(base);
   fillCaches(join(base, 'caches'), join(folder, 'fetched'));
+  copyPrograms(base, join(folder, `fetched/npm/node_modules/@pnpm/exe.linux-${process.arch}/pnpm`));
   // The entries of npm's cache belong to one registry.
   const settings = `ENV ${BASE_ENVIRONMENT} npm_config_registry=${run(['npm', 'config', 'get', 'registry'])}`;
   // Only NATS is started without a command.
@@ -37,12 +37,13 @@ export function makeImages({ address, docker }: TestEngine, folder: string, comp
   docker('build', '--quiet', '--network', 'none', '--tag', own, '--file', join(context, CONTAINERFILE), context);
 }
 
-function copyPrograms(base: string): void {
+/** The build installs pnpm itself, but needs its libraries. */
+function copyPrograms(base: string, pnpm: string): void {
   const copy = (from: string, to: string): void => cpSync(realpathSync(from), join(base, to), { recursive: true });
   // All share one folder of libraries. Node.js comes last, since its own may be newer than the system's.
-  const tools = [...PROGRAMS.map(pathOf), process.execPath].map((file) => ({ file, environment: {} }));
+  const tools = [...PROGRAMS.map(pathOf), pnpm, process.execPath].map((file) => ({ file, environment: {} }));
   for (const { file, environment } of [findServer('redis')!, findServer('nats')!, ...tools]) {
-    copy(file, `usr/bin/${basename(file)}`);
+    if (file !== pnpm) copy(file, `usr/bin/${basename(file)}`);
     // ldd fails for a static program.
     const needed = run(['sh', '-c', 'ldd "$0" 2>&1 || true', file], ROOT, { ...process.env, ...environment });
     for (const [, isSearched, path] of needed.matchAll(/(=> )?(\/\S+) \(/g)) {
