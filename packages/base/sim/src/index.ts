@@ -145,7 +145,7 @@ export import TextMap = textMap.TextMap;
 export type { ImageDescription, ImageLookup, Interleaving, LabImages, ProcessorName } from './lab-images.js';
 export const { NOT_FOUND_LOG_VARIABLE, SCRIPT_LOG_VARIABLE, UNSTARTED_SCRIPT_MARK } = labImages;
 export const { FAILED_SCRIPT, STAND_IN_FILE, UNFETCHED_FILE, UNOWNED_FILE } = labImages;
-export const { HOSTED_MAJORS, SIMULATED_PREFIX, hasRealImages } = labImages;
+export const { HOSTED_MAJORS, SIMULATED_PREFIX, hasRealImages, imagesOfLab } = labImages;
 export const { SPIN_GAP_NS } = spinWatch;
 export type { LabOutside, OutsideAnswer, OutsideListener, OutsideService, RecordedAnswer,
   RequestPattern } from './lab-outside.js';

@@ -1,5 +1,7 @@
 // Images that a lab adds to the built-in catalogue.
 
+import { type EngineVersion, isFormerVersion } from './engines/releases.js';
+
 /** An image's metadata. An absent key keeps the value of the base image. */
 export interface ImageDescription {
   /** The base: an image of the catalogue, or `stand-in`. By default the catalogue's image of the same name, if any. */
@@ -48,6 +50,13 @@ export interface LabImages {
   /** Those of them that only the user's build makes, for which no registry is asked. */
   readonly local?: readonly string[];
 }
+
+/** Up to 0.11.0, all tags got the catalogue's image. */
+export const imagesOfLab = (lab: {
+  readonly engine?: EngineVersion;
+  readonly images?: LabImages;
+}): LabImages | undefined =>
+  isFormerVersion(lab.engine) ? { any: false, described: {}, ...lab.images, ignoresVersions: true } : lab.images;
 
 /** The processor that real programs see. `native` is the machine's own. */
 export type ProcessorName = 'x86-64-v2' | 'x86-64-v3' | 'native';

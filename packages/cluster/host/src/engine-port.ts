@@ -5,7 +5,7 @@ import type { EngineEvent, EnginePort } from '@netreel/engine';
 import { DEFAULT_TUNABLES, isReservedPort, isTunable, parentRefusal, parseLinkSysctl,
   withTunable } from '@netreel/kernel';
 import { canStart } from '@netreel/process';
-import { type LabSpec, hasSetting, isFixed, isFormerVersion, measuredCores } from '@netreel/sim';
+import { type LabSpec, hasSetting, imagesOfLab, isFixed, measuredCores } from '@netreel/sim';
 import { hostProgramsOf } from './client/machine-programs.js';
 import type { Dockerd, Ground } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
@@ -61,7 +61,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders, shareOwner: lab.shareOwner,
     bindOwners: lab.bindOwners, hostPrograms: hostProgramsOf(lab, catalogue),
     sharedStorage: lab.sharedStorage,
-    realPrograms: lab.realPrograms, images: imagesOf(lab),
+    realPrograms: lab.realPrograms, images: imagesOfLab(lab),
     realImages: images && { ...images,
       lookUp: (image) => images.lookUp({ host: name, at: machine.trueNow(), name: image }, lab) },
     signal: (target, signal) => dockerd.processDriver.signal(target, signal),
@@ -104,7 +104,3 @@ function isUsedUp({ machine, tables, noteFaultMet }: Ground, resource: string): 
   for (const { id } of rules) noteFaultMet(id);
   return rules.length > 0;
 }
-
-/** Up to 0.11.0, all tags got the catalogue's image. */
-const imagesOf = ({ engine, images }: LabSpec): LabSpec['images'] =>
-  (isFormerVersion(engine) ? { any: false, described: {}, ...images, ignoresVersions: true } : images);

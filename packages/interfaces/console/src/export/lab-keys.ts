@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '@netreel/errors';
 import { type ScenarioText, readScenario, storedEngine } from '@netreel/scenario';
-import { type LabSpec, type SharedFolder, engineProfile } from '@netreel/sim';
+import { type LabSpec, type SharedFolder, engineProfile, imagesOfLab } from '@netreel/sim';
 import { stringify } from 'yaml';
 import { type Keys, LAB_FIELDS, topologyKeys } from './lab-fields.js';
 
@@ -42,7 +42,8 @@ export function labKeys(recorded: LabSpec, source: ScenarioText | undefined, scr
   const nodes = recorded.nodes.map((node) =>
     node.engine ? { ...node, engine: engineProfile(node.engine).release } : node,
   );
-  const lab: LabSpec = { ...recorded, nodes, engine: storedEngine(recorded) };
+  const images = imagesOfLab(recorded);
+  const lab: LabSpec = { ...recorded, nodes, engine: storedEngine(recorded), ...(images && { images }) };
   const written = (source?.value ?? topologyKeys(lab)) as Keys;
   const { share, unshared } = sharing(lab, written);
   let keys: Keys = {
