@@ -12,13 +12,15 @@ export async function rollUpDeclarations() {
   writeFileSync(
     project,
     JSON.stringify({
-      extends: join(root, 'packages', 'interfaces', 'library', 'tsconfig.json'),
+      // The generator has an older compiler, which refuses the `lib` of the repository's settings.
       compilerOptions: {
-        composite: false,
-        incremental: false,
+        module: 'nodenext',
+        lib: ['esnext'],
+        types: ['node'],
+        strict: true,
+        skipLibCheck: true,
         declaration: true,
         stripInternal: true,
-        noUnusedLocals: false,
         typeRoots: [join(root, 'node_modules', '@types')],
       },
       include: [],
