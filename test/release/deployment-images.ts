@@ -11,7 +11,7 @@ const CONTAINERFILE = 'deploy/containers/Containerfile';
 const PROGRAMS = ['busybox', 'install', 'redis-cli'];
 const BASE_ENVIRONMENT =
   'PATH=/usr/local/bin:/usr/bin LD_LIBRARY_PATH=/libraries npm_config_offline=true npm_config_cache=/caches/npm '
-  + 'npm_config_store_dir=/caches/pnpm';
+  + 'pnpm_config_offline=true pnpm_config_store_dir=/caches/pnpm pnpm_config_cache_dir=/caches/pnpm-cache';
 
 const run = (line: readonly string[], cwd = ROOT, env = process.env): string =>
   execFileSync(line[0]!, line.slice(1), { cwd, env, encoding: 'utf8', maxBuffer: Infinity }).trim();
@@ -26,8 +26,9 @@ export function makeImages({ address, docker }: TestEngine, folder: string, comp
   run(['npm', 'pkg', 'set', 'repository=github:example/netreel'], context);
   fillCaches(join(base, 'caches'), join(folder, 'fetched'));
   copyPrograms(base, join(folder, `fetched/npm/node_modules/@pnpm/exe.linux-${process.arch}/pnpm`));
-  // The entries of npm's cache belong to one registry.
-  const settings = `ENV ${BASE_ENVIRONMENT} npm_config_registry=${run(['npm', 'config', 'get', 'registry'])}`;
+  // The entries of the caches belong to one registry.
+  const registry = run(['npm', 'config', 'get', 'registry']);
+  const settings = `ENV ${BASE_ENVIRONMENT} npm_config_registry=${registry} pnpm_config_registry=${registry}`;
   // Only NATS is started without a command.
   const load = `tar -c . | docker --host "$0" import --change "$1" --change 'CMD ["nats-server"]' -`;
   const id = run(['sh', '-c', load, address, settings], base);
@@ -72,5 +73,6 @@ function fillCaches(caches: string, folder: string): void {
   mkdirSync(folder);
   run(['npm', 'install', ...options, manifest.packageManager, ...optional], folder);
   for (const file of ['pnpm-lock.yaml', 'pnpm-workspace.yaml']) cpSync(join(ROOT, file), join(folder, file));
-  run(['npm/node_modules/.bin/pnpm', 'fetch', '--ignore-scripts', '--store-dir', join(caches, 'pnpm')], folder);
+  const places = ['--store-dir', join(caches, 'pnpm'), `--config.cache-dir=${join(caches, 'pnpm-cache')}`];
+  run(['npm/node_modules/.bin/pnpm', 'fetch', '--ignore-scripts', ...places], folder);
 }
