@@ -34,7 +34,7 @@ const STEPS = [
   serve('alone', '--network none'),
   serve('second', ''),
   ...[serve('paused'), 'host1: docker pause paused'],
-  ...[serve('faulty'), 'fault: { loss: 100%, container: faulty, id: lossy }'],
+  ...[serve('faulty'), 'fault: { loss: 100%, container: faulty, id: lossy, optional: true }'],
   'host1: docker service create -d --name task --network mesh --entrypoint stand-in acme/app --listen 0.0.0.0:80/tcp',
   'wait: 10s',
   inside(TASK, DROP),
