@@ -44,6 +44,11 @@ describe('from a tarball', () => {
     expect(readdirSync(place)).toContain('.netreel');
   });
 
+  it('plays the tour in one process where the servers are missing', () => {
+    const printed = run(place, COMMAND, ['tour'], { NETREEL_REDIS_SERVER: join(place, 'none') });
+    expect(printed).toMatch(/in this one process, since separate ones need redis-server[^]*equal, byte for byte/);
+  });
+
   let history: string;
 
   it('verifies a run', () => {

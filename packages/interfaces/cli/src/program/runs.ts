@@ -53,8 +53,8 @@ export function addRuns(program: Command, context: CommandContext): void {
     .action(async () => (await import('../command/experiment/check.js')).schemaCommand(context));
   addCommand(program, 'tour', 'experiment', { runs: 'writes', finishes: true })
     .description('run the tour over processes, then in one process, and compare the history hashes')
-    .addOption(mode().default('processes'))
-    .action(async (options: { mode: 'embedded' | 'processes' }) =>
+    .addOption(mode())
+    .action(async (options: { mode?: 'embedded' | 'processes' }) =>
       (await import('../command/experiment/tour.js')).tourCommand(context, options.mode));
   addFork(program, context);
   addRerun(program, context);

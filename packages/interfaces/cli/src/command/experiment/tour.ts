@@ -6,19 +6,22 @@ import { netreelLine, runEmbedded, conductAndRecord, runAndRecord } from '@netre
 import { EXIT } from '@netreel/errors';
 import { readScenarioFile } from '@netreel/scenario';
 import { stepCountOf } from '@netreel/requests';
+import { findServer } from '@netreel/runtime';
 import { GROUPS } from '../../program/traits.js';
 import { stepPrinter } from '../../report/steps.js';
 import type { CommandContext } from '../context.js';
 import { traceCommand } from '../diagnose/trace.js';
 
-export async function tourCommand(context: CommandContext, mode: 'embedded' | 'processes'): Promise<void> {
+export async function tourCommand(context: CommandContext, asked?: 'embedded' | 'processes'): Promise<void> {
+  const mode = asked ?? (findServer('redis') && findServer('nats') ? 'processes' : 'embedded');
   const { scenario, text } = readScenarioFile(join(context.paths.root, 'tour.yaml'));
   const { out } = context;
   const hosts = scenario.lab.nodes.filter((node) => node.kind === 'host').map((node) => node.name);
   out(mode === 'processes'
     ? `\nThe tour: ${hosts.join(', ')}, each in its own process, plus the overlay service and the conductor. ` +
       'NATS connects them, and Redis stores the history.\n'
-    : `\nThe tour: ${hosts.join(', ')}, all in this one process.\n`);
+    : `\nThe tour: ${hosts.join(', ')}, all in this one process` +
+      `${asked === undefined ? ', since separate ones need redis-server and nats-server' : ''}.\n`);
   const printer = stepPrinter(context, stepCountOf(scenario));
   const outcome = mode === 'processes' ? await conductAndRecord(context, scenario, text, printer)
     : await runAndRecord(context, scenario, text, printer);
