@@ -302,6 +302,14 @@ it("the outage in a link's trace must fall into the work", async () => {
   expect([await doubtsOf(traced(6)), await doubtsOf(traced(2, { optional: true }))]).toEqual([[], []]);
 });
 
+it("the outage in a link's trace is not proved by the suspicion that another fault has caused", async () => {
+  const links = [{ between: ['host1', 'host2'], trace: 'late.csv' }];
+  const users = { workload: { ...USERS.workload, from: 'host1', for: '20s' } };
+  const cut = { fault: { partition: [['host1', 'host2'], ['host3']], for: '5s' } };
+  const steps = [WEB, users, { wait: '8s' }, cut, { wait: '6s' }, { host1: 'docker node ls' }];
+  expect(await doubtsOf({ hosts: 3, swarm: true, underlay: { links }, steps })).toContainEqual(like(/met an outage/));
+});
+
 it('the work must cross the link whose trace has an outage', async () => {
   const links = [{ between: ['host1', 'host3'], trace: 'late.csv' }];
   const traced = (...steps: object[]) => doubtsOf({ hosts: 3, underlay: { links }, steps: [WEB, ...steps] });

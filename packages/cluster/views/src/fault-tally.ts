@@ -183,9 +183,7 @@ export class FaultTallies {
   /** In the order in which they began. */
   all(): FaultTally[] {
     const links = [...this.links].map(([id, { hitAt, workAt }]): FaultTally => {
-      const suspectedAt = least(this.suspicions.map(({ at }) => at).filter((at) => at >= hitAt));
-      const controlAt = Math.min(workAt, this.firstConsultation(suspectedAt));
-      const parts = [{ kind: 'traffic', rules: [id], hitAt, controlAt, workAt }];
+      const parts = [{ kind: 'traffic', rules: [id], hitAt, controlAt: workAt, workAt }];
       return { id, isOfLink: true, hits: 0, at: this.firstWorkloadAt, parts, missedTargets: [] };
     });
     const faults = [...this.faults.values()].map((fault) => this.tallyOf(fault));
@@ -250,13 +248,10 @@ export class FaultTallies {
           .map(({ at }) => at),
       );
     // Apart from orders and missed endpoints, harm to the control plane shows only in answers of the swarm's store.
-    const consultedAt = this.firstConsultation(Math.min(first('controlAt'), firstCaused(this.suspicions)));
+    const harmedAt = Math.min(first('controlAt'), firstCaused(this.suspicions));
+    const consultedAt = least(this.consultations.filter((at) => at >= harmedAt));
     const workAt = Math.min(first('workAt'), firstCaused(this.missedEndpoints));
     return { kind, rules, hitAt: first('hitAt'), controlAt: Math.min(workAt, first('orderAt'), consultedAt), workAt };
-  }
-
-  private firstConsultation(from: SimTime): SimTime {
-    return least(this.consultations.filter((at) => at >= from));
   }
 
   private signOf(observer: number, member: number, suspectedAt: SimTime, at: SimTime): Sign {
