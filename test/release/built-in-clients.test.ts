@@ -134,7 +134,7 @@ it.each([
       { wait: '4s' },
       { fault: { restart: 'n1', for: '2s' } },
       { wait: '4s' },
-      { fault: { kill: 'n1', bitflip: 'n1', path, bits: 1, restore: true, for: '1s' } },
+      { fault: { kill: 'n1', bitflip: 'n1', path, bits: 1, restore: true, for: '1s', optional: damaged === 'none' } },
     ];
     const file = join(folder, 'nats.yaml');
     // With this seed the server survives the damage, and drops messages.
