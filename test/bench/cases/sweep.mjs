@@ -7,6 +7,7 @@ import { spread } from '../measure.mjs';
 
 const NGINX = { host1: 'docker run -d -p 80:80 nginx' };
 const DELAY = { fault: { delay: '${delay}' } };
+const WARM_UP = { steps: [{ fault: { ...DELAY.fault, optional: true } }] };
 const load = (name, time) => ({ workload: { name, from: 'router', to: 'http://host1/', rate: '100/s', for: time } });
 const delays = (count) => Array.from({ length: count }, (_, index) => `${index + 1}ms`);
 const MEASURES = Object.fromEntries(['p50', 'p99', 'rate'].map((take) => [take, { workload: 'web', take }]));
@@ -49,7 +50,7 @@ export function run(variant, { quick }) {
 /** `singles` of the nine points are run by themselves. */
 async function besideSingleRuns(folder, scenario, singles) {
   // The first run in a home also archives the build.
-  await runLab(folder, { steps: [DELAY] });
+  await runLab(folder, WARM_UP);
   const inTurn = { wallS: 0, cpuS: 0 };
   for (const delay of delays(singles)) {
     const single = await runLab(folder, { ...scenario, vars: { delay } });
@@ -62,7 +63,7 @@ async function besideSingleRuns(folder, scenario, singles) {
 async function costOfMeasures(folder, rounds) {
   const steps = [DELAY, NGINX, load('web', '100s')];
   const [plain, measured] = [[], []];
-  await runLab(folder, { steps: [DELAY] });
+  await runLab(folder, WARM_UP);
   for (let round = 0; round < rounds; round++) {
     plain.push((await runLab(folder, { steps })).cpuS);
     measured.push((await runLab(folder, { steps, measure: MEASURES })).cpuS);
