@@ -1,6 +1,6 @@
 // Why a connection that works in the copy may fail: what the run's tables keep of its past.
 
-import { OVERFLOW_SPACING_NS, type Outage, type PastTables, isFrom, isOnPath } from '@netreel/host';
+import { OVERFLOW_SPACING_NS, type Outage, type PastTables, isBetween, isFrom } from '@netreel/host';
 import { type CaveatId, type SimTime, formatTime } from '@netreel/sim';
 import type { Explanation, Fix } from '../explain/cause.js';
 import { type Scene, isSamePlace, listOf } from '../explain/scene.js';
@@ -80,9 +80,7 @@ export function failingHost(scene: Scene, at: SimTime, nodes: ReadonlySet<number
     const others = hosts.filter((each) => each !== node).map((each) => scene.nodeName(each));
     const hits = ({ rule }: Outage): boolean =>
       rule === undefined
-      || (rule.effect.kind === 'pause'
-        ? isFrom(rule, name)
-        : others.some((other) => isOnPath(rule, name, other) || isOnPath(rule, other, name)));
+      || (rule.effect.kind === 'pause' ? isFrom(rule, name) : others.some((other) => isBetween(rule, name, other)));
     const outages = pastOf(scene, node)!.outages.filter(hits);
     const spans = joined(outages, at);
     const upNs = spans.map(([, until], place) => (spans[place + 1]?.[0] ?? at) - until);

@@ -1,6 +1,6 @@
 // Looks for what keeps two daemons from talking, where a cause has found that one has not heard from the other.
 
-import { GOSSIP_PORT, HOST_NETNS, describeFault, isAboutTraffic, isOnPath } from '@netreel/host';
+import { GOSSIP_PORT, HOST_NETNS, describeFault, isAboutTraffic, isBetween } from '@netreel/host';
 import { joinShell } from '@netreel/text';
 import type { Channel, Explanation, Fix } from '../explain/cause.js';
 import { explainLoss } from '../explain/explain.js';
@@ -49,7 +49,7 @@ function controlFault(scene: Scene, { from, to, port }: Channel): Explanation | 
   const rule = scene.faults(from).find((each) => {
     const { plane, kinds, ports } = each.traffic;
     const isMeant = (plane === 'control' || kinds !== undefined) && ports?.includes(port) !== false;
-    return isAboutTraffic(each) && isMeant && (isOnPath(each, one, other) || isOnPath(each, other, one));
+    return isAboutTraffic(each) && isMeant && isBetween(each, one, other);
   });
   if (rule === undefined) return undefined;
   const text = `a fault strikes messages between the two hosts' daemons (${describeFault(rule)})`;
