@@ -16,7 +16,7 @@ process.env.NETREEL_KEEP_NODE = 'off';
 delete process.env.NETREEL_NODE;
 
 // Sharing modules between test files halves the CPU time, but relies on private parts of jest.
-const sharedModules = process.env.NETREEL_STOCK_JEST ? {}
+const sharedModules = process.env.NETREEL_STOCK_JEST ? { testEnvironment: '<rootDir>/test/support/jest/environment.cjs' }
   : { testEnvironment: '<rootDir>/test/support/jest/worker-context.cjs', runtime: '<rootDir>/test/support/jest/kept-modules.cjs' };
 
 // These have no CommonJS build, and jest loads ES modules only behind an experimental flag.

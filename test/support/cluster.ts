@@ -3,7 +3,6 @@
 import { mkdirSync, readdirSync, statSync, truncateSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type LabProcesses, type ProcessRunOptions, type RecordedRun, askForFreeWork, conductProcesses, createRun,
   readRun, runEmbedded } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
@@ -17,15 +16,6 @@ import { Relay } from './relay.js';
 jest.setTimeout(600_000);
 // However long a test takes to bring a server back, its processes wait.
 process.env['NETREEL_PATIENCE'] = 'forever';
-
-/** Polls until `holds`. Gives up before the test does, so that nothing polls on after a failure. */
-export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + 400_000;
-  for (let pauseMs = 5; !await holds(); pauseMs = Math.min(2 * pauseMs, 100)) {
-    if (performance.now() > deadlineMs) throw new Error(`never came true: ${String(holds)}`);
-    await sleep(pauseMs);
-  }
-}
 
 /** Tests that need both servers; skipped, with a note, on a machine without them. */
 export const describeWithServers: jest.Describe = hasServers() ? describe : describe.skip;

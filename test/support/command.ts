@@ -3,7 +3,7 @@
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { IS_EXHAUSTIVE } from './extent.js';
@@ -111,11 +111,14 @@ export function netreel(words: readonly string[], options: CommandOptions): Prom
   });
 }
 
-/** A folder that is there for the tests of a file: where all are skipped nobody would take it away again. */
+/** Of `jest/environment.cjs`. */
+declare const temporaryFolders: string[];
+
+/** A folder that exists until the last hook of the test file has run. */
 export function temporaryFolder(): string {
   const folder = join(tmpdir(), `netreel-test-${randomUUID()}`);
   beforeAll(() => { mkdirSync(folder); });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  temporaryFolders.push(folder);
   return folder;
 }
 

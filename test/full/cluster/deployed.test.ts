@@ -9,7 +9,8 @@ import { connect as secure } from 'node:tls';
 import { freePort } from '../../../packages/io/runtime/src/servers.js';
 import { blocksOf } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
-import { golden, until } from '../../support/cluster.js';
+import { golden } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT, TOUR, lastObject } from '../../support/command.js';
 import { Deployment, type Started, canDeploy, pausing } from './deployment.js';
 

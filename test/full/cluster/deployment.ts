@@ -8,7 +8,7 @@ import { parseEnv } from 'node:util';
 import { findServer } from '@netreel/runtime';
 import { endsWithParent } from '../../../packages/io/runtime/src/servers.js';
 import { isInstalled } from '../../support/terminal.js';
-import { until } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
 import { WarmProcess } from '../../support/warm/pool.js';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DockerClient, dialerOf } from '@netreel/docker-socket';
 import { freePort } from '../../../packages/io/runtime/src/servers.js';
-import { until } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT } from '../../support/command.js';
 import { itInRelease, sample } from '../../support/extent.js';
 import { testImageFolders } from '../../support/images/store.js';

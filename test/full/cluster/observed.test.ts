@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectRedis, natsBus } from '@netreel/runtime';
 import { freePort } from '../../../packages/io/runtime/src/servers.js';
-import { until } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT } from '../../support/command.js';
 import { blocksOf } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';

@@ -1,7 +1,7 @@
 // Redis that survives the loss of a master, on machines 1 to 3. Failure detection is fast only while a master is meant
 // to be down: on a busy machine it would otherwise fail over by itself.
 
-import { until } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import type { Deployment } from './deployment.js';
 import type { Machines } from './machines.js';
 

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { labsUp } from '@netreel/lab';
 import { containerShell } from '../../../packages/interfaces/console/src/shells.js';
 import { netreel, temporaryFolder } from '../../support/command.js';
+import { until } from '../../support/until.js';
 
 afterAll(() => call('down'));
 const home = temporaryFolder();
@@ -29,12 +29,12 @@ it('passes, and is unchecked only where the status cannot come again', async () 
     let screen = '';
     const shell = await containerShell(lab!, 'host1', name, async (text) => (screen += text));
     shell.type('echo $((6 * 7))x\r');
-    while (!screen.includes('42x')) await sleep(20);
+    await until(() => screen.includes('42x'));
     for (const key of keys) shell.type(key);
     if (command !== '') await call(`docker host1 ${command}`);
     if (command !== '' || /^exit [13]$/.test(end)) await shell.ended;
     else {
-      while (!screen.includes(keys.slice(0, -1))) await sleep(20);
+      await until(() => screen.includes(keys.slice(0, -1)));
       shell.hangUp();
     }
   }

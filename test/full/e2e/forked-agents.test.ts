@@ -3,7 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { forkCalls } from '@netreel/native';
-import { Cluster, describeWithServers, golden, runProcesses, until } from '../../support/cluster.js';
+import { Cluster, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { temporaryFolder } from '../../support/command.js';
 
 const TEXT = `name: six

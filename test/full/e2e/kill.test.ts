@@ -3,7 +3,8 @@
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
 import { SCENARIOS, TOUR, temporaryFolder } from '../../support/command.js';
-import { Cluster, type Golden, describeWithServers, golden, runProcesses, until } from '../../support/cluster.js';
+import { Cluster, type Golden, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
 
 describeWithServers('kill -9', () => {

@@ -5,7 +5,8 @@ import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { type AddressInfo, type Server, connect, createServer } from 'node:net';
 import { join } from 'node:path';
-import { describeWithServers, until } from '../../support/cluster.js';
+import { describeWithServers } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { type Ended, netreel, temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 

@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isLocked } from '@netreel/errors';
-import { describeWithServers, until } from '../../support/cluster.js';
+import { describeWithServers } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT, netreel, temporaryFolder } from '../../support/command.js';
 
 const APART = ['-rpf', '--mount-proc'];

@@ -4,7 +4,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
-import { Cluster, describeWithServers, golden, runProcesses, until } from '../../support/cluster.js';
+import { Cluster, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { sample } from '../../support/extent.js';
 

@@ -1,7 +1,8 @@
 // Memory limits are measured, so a run records where they struck and every re-execution follows the record.
 
 import { join } from 'node:path';
-import { Cluster, describeWithServers, runProcesses, until } from '../../support/cluster.js';
+import { Cluster, describeWithServers, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 
 interface Result {

@@ -1,7 +1,8 @@
 // Outside services in the drill, in init, in a search and over processes.
 
 import type { DrillReport } from '@netreel/drill';
-import { Cluster, describeWithServers, runProcesses, until } from '../../support/cluster.js';
+import { Cluster, describeWithServers, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { temporaryFolder } from '../../support/command.js';
 import { itInRelease } from '../../support/extent.js';
 import { testImageStore } from '../../support/images/store.js';

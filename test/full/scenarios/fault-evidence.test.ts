@@ -94,6 +94,18 @@ describe('a fault that meets nothing', () => {
     expect(await doubtsOf({ coordinator: false, steps: steps({ protocol: 'arp' }) })).toEqual([]);
   });
 
+  it("may see only a new container's gratuitous ARP", async () => {
+    const network = { host1: 'docker network create -d macvlan --subnet 192.168.65.0/24 -o parent=eth0 lan' };
+    const start = { host1: 'docker run -d --network lan --ip 192.168.65.200 nginx' };
+    const doubts = (keys = {}) =>
+      doubtsOf({
+        coordinator: false,
+        steps: [network, { fault: { delay: '1ms', ...keys } }, start, { wait: '3s' }, PS],
+      });
+    expect(await doubts()).toEqual([like(/met nothing/), like(/met nothing/)]);
+    expect(await doubts({ protocol: 'arp' })).toEqual([]);
+  });
+
   it("may see only IPv6's solicitations of other hosts, and its probe of a neighbour", async () => {
     const ping = { host2: 'ping -6 -c 1 host1' };
     const doubts = (...steps: object[]) =>

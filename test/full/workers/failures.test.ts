@@ -6,7 +6,8 @@ import { freePort } from '@netreel/outside';
 import { connectRedis } from '@netreel/runtime';
 import { type TestServer, describeWith, testServer } from '../../../packages/io/runtime/test/servers-here.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
-import { PATIENCE_MS, Started, gatedScenario, isGone, stopAll, until, urlOf } from './processes.js';
+import { PATIENCE_MS, Started, gatedScenario, isGone, stopAll, urlOf } from './processes.js';
+import { until } from '../../support/until.js';
 
 jest.setTimeout(PATIENCE_MS);
 

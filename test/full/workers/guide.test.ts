@@ -8,7 +8,8 @@ import { describeWith } from '../../../packages/io/runtime/test/servers-here.js'
 import { blocksOf, pageText } from '../../support/markdown.js';
 import { isInstalled } from '../../support/terminal.js';
 import { warmTerminal } from '../../support/warm-terminal.js';
-import { PATIENCE_MS, isGone, until, urlOf } from './processes.js';
+import { PATIENCE_MS, isGone, urlOf } from './processes.js';
+import { until } from '../../support/until.js';
 
 jest.setTimeout(PATIENCE_MS);
 

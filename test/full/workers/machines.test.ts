@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { Deployment, type Started, canDeploy } from '../cluster/deployment.js';
 import { type Machines, canMakeMachines, makeMachines } from '../cluster/machines.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
-import { PATIENCE_MS, gatedScenario, isGone, until } from './processes.js';
+import { PATIENCE_MS, gatedScenario, isGone } from './processes.js';
+import { until } from '../../support/until.js';
 
 jest.setTimeout(PATIENCE_MS);
 

@@ -3,18 +3,10 @@
 import { type ChildProcess } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Ended, startNetreel } from '../../support/command.js';
+import { until } from '../../support/until.js';
 
 export const PATIENCE_MS = 300_000;
-
-export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = Date.now() + PATIENCE_MS;
-  while (!(await holds())) {
-    if (Date.now() > deadlineMs) throw new Error(`timed out waiting for ${holds}`);
-    await sleep(100);
-  }
-}
 
 /** A zombie counts as gone. */
 export function isGone(pid: number): boolean {

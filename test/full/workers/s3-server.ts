@@ -2,13 +2,14 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { freePort } from '@netreel/outside';
 import { ROOT } from '../../support/command.js';
-import { until } from './processes.js';
+import { until } from '../../support/until.js';
 
+const PARTS = ['s3', 'master', 'volume', 'filer'];
 const credentials = { accessKeyId: 'test', secretAccessKey: 'test-secret' };
 
 export const S3_ENVIRONMENT = {
@@ -20,7 +21,7 @@ export const S3_ENVIRONMENT = {
 };
 
 /** The server has the bucket `netreel`. */
-export async function startS3(folder: string): Promise<{ readonly endpoint: string; stop(): Promise<unknown> }> {
+export async function startS3(folder: string): Promise<{ readonly endpoint: string; stop(): Promise<void> }> {
   const config = join(folder, 's3.json');
   writeFileSync(
     config,
@@ -37,7 +38,7 @@ export async function startS3(folder: string): Promise<{ readonly endpoint: stri
   const free = new Set<number>();
   while (free.size < 8) free.add(await freePort('tcp'));
   const ports = [...free];
-  const flags = ['s3', 'master', 'volume', 'filer'].flatMap((part, index) => [
+  const flags = PARTS.flatMap((part, index) => [
     `-${part}.port=${ports[2 * index]}`,
     `-${part}.port.grpc=${ports[2 * index + 1]}`,
   ]);
@@ -71,9 +72,13 @@ export async function startS3(folder: string): Promise<{ readonly endpoint: stri
   expect(server.exitCode).toBeNull();
   return {
     endpoint,
-    stop: () => {
+    stop: async () => {
       server.kill('SIGKILL');
-      return ended;
+      await ended;
+      // No option moves these sockets.
+      for (const [index, part] of PARTS.entries()) {
+        rmSync(`/tmp/seaweedfs-${part}-grpc-${ports[2 * index + 1]}.sock`, { force: true });
+      }
     },
   };
 }

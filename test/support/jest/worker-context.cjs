@@ -4,8 +4,8 @@
 
 const { readFileSync } = require('node:fs');
 const vm = require('node:vm');
-const { TestEnvironment } = require('jest-environment-node');
 const { startMeasurement } = require('./cpu-time.cjs');
+const Environment = require('./environment.cjs');
 
 const CPU_LOG = process.env.TEST_CPU_LOG;
 // A jest that a test starts is counted as part of that test.
@@ -34,7 +34,7 @@ const isOfJest = (symbol) => /^[A-Z_]+$/.test(symbol.description ?? '');
 
 let shared;
 
-class WorkerContext extends TestEnvironment {
+class WorkerContext extends Environment {
   /** How many tests and hooks were declared here so far. */
   declarations = 0;
 
@@ -61,6 +61,7 @@ class WorkerContext extends TestEnvironment {
   async teardown() {
     this.endMeasurement();
     if (!this.isShared) return super.teardown();
+    this.deleteTemporaryFolders();
     const { global } = this;
     for (const symbol of Object.getOwnPropertySymbols(global).filter(isOfJest)) delete global[symbol];
     const { env } = global.process;
