@@ -136,6 +136,13 @@ describe('ARP', () => {
     expect(lines).toEqual(['1.000000s b/eth0 ARP Request who-has 10.0.0.3 tell 10.0.0.3, length 28']);
   });
 
+  it('an announcement wakes neither its sender nor a receiver without neighbours', () => {
+    const { kernel } = host;
+    host.at(SECOND, () => kernel.stack('b')!.sendGratuitousArp(linkOf(kernel, 'b', 'eth0'), B));
+    host.run(2 * SECOND);
+    expect([kernel.isAwake('a'), kernel.isAwake('b')]).toEqual([false, false]);
+  });
+
   it('neither answers nor learns from an announcement of its own address', () => {
     const lines = sentFrames(host);
     inject(host, 'b', 'eth0', arp(BROADCAST_MAC, { operation: 'request', senderMac: OTHER_MAC, senderIp: B,

@@ -19,7 +19,7 @@ import { RawSockets } from '../transport/raw-socket.js';
 import { type TcpDiagnostics, diagnoseTcp } from '../transport/tcp-diagnostics.js';
 import { Tcp } from '../transport/tcp/tcp.js';
 import { Udp } from '../transport/udp.js';
-import { Arp } from './arp.js';
+import { Arp, isIgnoredAnnouncement, sendAnnouncement } from './arp.js';
 import { Forwarding } from './forward.js';
 import { Balancer } from '../ipvs/balancer.js';
 import { Internet6 } from '../ipv6/internet.js';
@@ -109,7 +109,9 @@ class Ipv4Stack implements NamespaceStack {
   receive(device: Device, frame: Frame): void {
     if (this.closed) this.core.drop(this.netns, 'device-gone', frame);
     else if (isIpv6(frame)) this.receiveIpv6(device, frame);
-    else (this.protocols ?? this.awake()).input.receive(device, frame);
+    else if (this.protocols !== undefined) this.protocols.input.receive(device, frame);
+    else if (isIgnoredAnnouncement(this.core, device.row, frame)) this.core.pool.release(frame);
+    else this.awake().input.receive(device, frame);
   }
 
   /** A namespace that does not speak it is not woken by what its neighbours say among themselves. */
@@ -167,7 +169,7 @@ class Ipv4Stack implements NamespaceStack {
 
   sendGratuitousArp(link: LinkRow, address: Ipv4): void {
     const device = this.core.device(link.index);
-    if (device !== undefined) this.awake().arp.announce(link, device, address);
+    if (device !== undefined) sendAnnouncement(this.core, link, device, address);
   }
 
   sendUnsolicitedAdvertisement(link: LinkRow, address: Ipv6): void {
@@ -246,7 +248,6 @@ class Protocols {
   readonly routes: Routes;
   readonly neighbours: Neighbours;
   readonly layers: NetworkLayers;
-  readonly arp: Arp;
   readonly udp: Udp;
   readonly tcp: Tcp;
   readonly input: Input;
@@ -273,7 +274,6 @@ class Protocols {
     output.use(this.neighbours);
     arp.use(this.neighbours);
     this.routes = routes;
-    this.arp = arp;
     const layers = this.layers = { ipv4: new Ipv4Layer(routes, output, icmp), get ipv6() { return six().layer; } };
     this.filter.answers = { layer: layers.ipv4,
       unreachable: (frame, code) => icmp.sendError(frame, ICMP_TYPE.unreachable, code, 0) };
