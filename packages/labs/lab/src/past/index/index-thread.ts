@@ -1,6 +1,7 @@
 // The thread of `BackgroundIndex`.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { saveCodeCache } from '@netreel/errors';
 import { fileJournal } from '@netreel/runtime';
@@ -11,8 +12,9 @@ import type { IndexOrder } from './background.js';
 import { RunIndex } from './run-index.js';
 
 const POLL_MS = 250;
-/** This thread's tables repeat the lab's files. Beyond this size it gives up, and the console indexes the rest. */
+/** This thread repeats the lab's files and tables. Beyond these sizes it ends, and the console indexes the rest. */
 const FILE_BYTES_MAX = 64 * 1024 * 1024;
+const HEAP_BYTES_MAX = 512 * 1024 * 1024;
 
 async function follow({ paths, run }: IndexOrder): Promise<void> {
   let isFinished = false;
@@ -24,7 +26,11 @@ async function follow({ paths, run }: IndexOrder): Promise<void> {
   const index = await RunIndex.open(seeker);
   const files = new WrittenFiles();
   index.onRecord = (placed) => files.see(placed);
-  const hasRoom = (): boolean => files.totalBytes < FILE_BYTES_MAX;
+  let isFull = false;
+  const hasRoom = (): boolean => {
+    isFull ||= files.totalBytes >= FILE_BYTES_MAX || getHeapStatistics().used_heap_size >= HEAP_BYTES_MAX;
+    return !isFull;
+  };
   let searchedRecords = 0;
   while (!isFinished && hasRoom()) {
     await index.advance(hasRoom);
