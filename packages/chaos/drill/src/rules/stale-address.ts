@@ -12,7 +12,7 @@ import { fixedAddresses } from './evidence/fixed-addresses.js';
 
 /** How these programs are told to look a name up again. */
 const SETTINGS = [
-  [/\b(nginx|openresty)\b/, "nginx's `resolver` and the name in a variable"],
+  [/\b(nginx|openresty)\b/, "nginx's `resolver` with `valid=5s`, and the name in a variable"],
   [/\bhaproxy\b/, "HAProxy's `resolvers`"],
 ] as const;
 
@@ -29,7 +29,8 @@ export const rule: Rule = {
       + "other's addresses.",
     remedy:
       'Let the client look the name up again every few seconds at 127.0.0.11. nginx needs a '
-      + '`resolver` and the name in a variable; HAProxy needs `resolvers`. For other '
+      + "`resolver` with `valid=5s`, since Docker's answers last ten minutes, and the name in a "
+      + 'variable. HAProxy needs `resolvers`. For other '
       + 'programs the drill tries a fixed `ipv4_address` for the server.',
     caution: `${CAUTIONS.address} ${CAUTIONS.network} ${CAUTIONS.savedAddresses}`,
   },

@@ -24,9 +24,10 @@ import { Handler } from './handler.js';
 import { ignoredDirectives } from './ignored.js';
 import { type Listener, bindingsOf, listenersFor, listenersOf } from './listen.js';
 import { Relay, type RelayRequest } from './relay.js';
+import { Resolver } from './resolver.js';
 import { inherited } from './routing.js';
 import { type Site, statusLine } from './site.js';
-import { Upstream, peerOf, resolveUpstreams } from './upstreams.js';
+import { type Upstream, peerOf, resolveUpstreams } from './upstreams.js';
 
 interface Loaded {
   readonly listeners: readonly Listener[];
@@ -51,6 +52,7 @@ export class ConfiguredServer implements ConnectionService {
   private sockets = new Map<string, TcpListener>();
   private readonly relays = new Set<Relay>();
   private readonly doubts: DirectiveDoubts;
+  private readonly resolver: Resolver;
 
   constructor(
     private readonly sys: Sys,
@@ -66,6 +68,7 @@ export class ConfiguredServer implements ConnectionService {
           .filter(({ isOver }) => !isOver)
           .toArray().length,
     );
+    this.resolver = new Resolver(sys, this.connections, this.doubts);
   }
 
   /** Serves until it is stopped. Returns an error message if it cannot start. */
@@ -104,6 +107,7 @@ export class ConfiguredServer implements ConnectionService {
     for (const [name, socket] of old) if (!sockets.has(name)) connections.closeListener(socket);
     this.sockets = sockets;
     this.loaded = loaded;
+    this.resolver.forget();
     return undefined;
   }
 
@@ -135,25 +139,25 @@ export class ConfiguredServer implements ConnectionService {
     });
   }
 
-  private relay(authority: string, request: Omit<RelayRequest, 'upstream' | 'lost'>): Relay {
-    const upstream = this.loaded.upstreams.get(authority) ?? new Upstream([peerOf([authority])]);
-    const [{ scope }, servers] = [request, upstream.peers.length];
-    this.doubts.passed(scope, authority, servers);
+  private relay(authority: string, request: Omit<RelayRequest, 'lost'>): Relay {
+    const { scope } = request;
+    const upstream = this.loaded.upstreams.get(authority);
+    if (upstream !== undefined) this.doubts.passed(scope, authority, upstream.peers.length);
     const relay = new Relay(this.sys, this.connections, {
       ...request,
-      upstream,
-      answered: (bytes) => {
+      answered: (bytes, servers) => {
         this.doubts.answered(scope, statusOf(bytes), servers);
-        request.answered(bytes);
+        request.answered(bytes, servers);
       },
-      lost: (hasTimedOut) => this.doubts.failed(scope, servers, hasTimedOut),
+      lost: (hasTimedOut, servers) => this.doubts.failed(scope, servers, hasTimedOut),
       failed: (status) => {
         this.doubts.answered(scope, status);
         request.failed(status);
       },
     });
     this.relays.add(relay);
-    relay.connect();
+    if (upstream === undefined) this.resolver.find(scope, peerOf([authority]), (found) => relay.start(found));
+    else relay.start(upstream);
     return relay;
   }
 

@@ -47,4 +47,7 @@ it.each([
   [pass('half', 'proxy_next_upstream error http_503;'), []],
   [pass('pool', 'proxy_set_header Connection $mapped; proxy_send_timeout 5s;'), ['keepalive: delays']],
   [pass('sticky'), ['ip_hash: answers']],
+  [pass('$name:82', 'set $name localhost; resolver 8.8.8.8;'), ['resolver: answers']],
+  [pass('$name:82', 'set $name localhost; resolver 127.0.0.11 ipv6=off valid=5s;'), []],
+  [pass('two', 'resolver 8.8.8.8;'), []],
 ])('%s gives %j', (site, doubts) => expect(doubtsOf(site, '/')).toEqual(doubts));

@@ -26,9 +26,9 @@ const NEVER = anyOf(
   // Protocols that the clients of an imitation do not speak, compression, and the use of memory and disks.
   'http[23].*|quic_.*|proxy_ssl_.*|brotli.*|gunzip|aio|directio|.*_size|.*_buffering|lingering_.*',
   'postpone_output|read_ahead|send_lowat|msie_.*|.*_keep_conn|(?:fastcgi|uwsgi)_intercept_errors',
-  'reset_timedout_connection|chunked_transfer_encoding|.*_socket_keepalive|resolver_timeout',
+  'reset_timedout_connection|chunked_transfer_encoding|.*_socket_keepalive|resolver(?:_timeout)?',
 );
-const ON_TROUBLE = anyOf('error_page|.*_next_upstream.*|(?:.*_)?send_timeout|(?:fastcgi|uwsgi)_.*_timeout|resolver');
+const ON_TROUBLE = anyOf('error_page|.*_next_upstream.*|(?:.*_)?send_timeout|(?:fastcgi|uwsgi)_.*_timeout');
 const ON_SILENCE = anyOf('keepalive_timeout|client_(?:header|body)_timeout');
 const OF_UPSTREAMS = anyOf('(?:proxy|fastcgi|uwsgi|grpc)_.*');
 const OF_HEADERS = anyOf(
@@ -90,6 +90,11 @@ export class DirectiveDoubts {
           setting,
         );
     }
+  }
+
+  /** A request goes to a name in a variable. The container's own name server is asked, whichever `resolver` names. */
+  resolved(resolver: Directive): void {
+    if (ignoredOf(resolver).length > 0) this.report('setting-of-answers', 'resolver');
   }
 
   /** `servers` is absent for nginx's own answer. */

@@ -54,6 +54,7 @@ const USUAL = anyOf(
   'keepalive_timeout [67]5s?',
   'client_max_body_size 0',
   'proxy_redirect off',
+  'resolver 127\\.0\\.0\\.11(?::53)?(?: valid=\\d{1,6}(?:ms|[smhd])?| ipv6=\\w+)*',
   'proxy_(?:request_)?buffering off',
   'proxy_next_upstream error timeout',
   'error_page [\\d ]+/\\S*',

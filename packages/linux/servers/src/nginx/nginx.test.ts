@@ -72,3 +72,49 @@ describe('nginx with a configuration', () => {
     expect(lab.run('a', ['nginx', '-t', '-c', '/bad.conf']).stderr).toContain(message);
   });
 });
+
+describe('nginx with a name in a variable', () => {
+  const BACKS = 'http { server { listen 81; return 200 b; } }';
+  function proxy(resolver: string) {
+    const lab = twoContainers();
+    const front = `server { listen 80; ${resolver} location / { set $name app; proxy_pass http://$name:81; } }`;
+    lab.files.put('/etc/nginx/nginx.conf', `http { ${front} server { listen 81; return 200 a; } }`);
+    lab.files.put('/back.conf', BACKS);
+    lab.start('b', ['nginx', '-c', '/back.conf']);
+    const { pid } = lab.start('a', ['nginx']);
+    lab.pass(SECOND);
+    const answerWith = (...addresses: string[]): string => {
+      lab.files.put('/etc/hosts', addresses.map((address) => `${address} app\n`).join(''));
+      return lab.run('a', ['curl', '-s', '127.0.0.1'], {}, 4).stdout.replace(/^[^]*<title>(\d+)[^]*$/, '$1');
+    };
+    return { lab, pid, answerWith };
+  }
+  const [A, B, NOBODY] = ['172.18.0.2', '172.18.0.3', '172.18.0.9'];
+
+  test.each([
+    ['resolver 127.0.0.11 valid=30s;', 30],
+    ['resolver 127.0.0.11;', 600],
+  ])('with %s keeps an address for %d s', (resolver, seconds) => {
+    const { lab, answerWith } = proxy(resolver);
+    const answers = [answerWith(A)];
+    lab.pass((seconds - 15) * SECOND);
+    answers.push(answerWith(B), answerWith());
+    lab.pass(15 * SECOND);
+    expect([...answers, answerWith(), answerWith(B)]).toEqual(['a', 'a', 'a', '502', 'b']);
+  });
+
+  test('takes turns among the addresses, and tries the next if one fails', () => {
+    const { answerWith } = proxy('resolver 127.0.0.11;');
+    expect(new Set([1, 2, 3, 4].map(() => answerWith(A, NOBODY, B)))).toEqual(new Set(['a', 'b']));
+  });
+
+  test('forgets it at a reload', () => {
+    const { lab, pid, answerWith } = proxy('resolver 127.0.0.11;');
+    answerWith(A);
+    lab.processes.signal(pid, 'SIGHUP');
+    lab.pass(SECOND);
+    expect(answerWith(B)).toBe('b');
+  });
+
+  test('fails without a resolver', () => expect(proxy('').answerWith(A)).toBe('502'));
+});

@@ -8,14 +8,13 @@ import { type Peer, type Upstream, spanOf } from './upstreams.js';
 
 export interface RelayRequest {
   readonly client: Connection;
-  readonly upstream: Upstream;
   readonly scope: Scope;
   /** Whether what was sent may be sent again to another server. */
   readonly isIdempotent: boolean;
-  /** Called with the first bytes of the answer. */
-  answered(bytes: Uint8Array): void;
+  /** Called with the first bytes of the answer. `servers` is the size of the upstream. */
+  answered(bytes: Uint8Array, servers: number): void;
   /** Called for each server that is gone or silent before its answer. */
-  lost(hasTimedOut: boolean): void;
+  lost(hasTimedOut: boolean, servers: number): void;
   failed(status: 502 | 504): void;
 }
 
@@ -26,6 +25,7 @@ export class Relay implements Talk {
   /** The time at which the upstream server times out. */
   deadline: SimTime = NEVER;
   isOver = false;
+  private upstream!: Upstream;
   private server: Connection | undefined;
   private peer: Peer | undefined;
   private readonly tried = new Set<Peer>();
@@ -39,9 +39,20 @@ export class Relay implements Talk {
     private readonly request: RelayRequest,
   ) {}
 
+  /** A text says why there is no upstream. */
+  start(upstream: Upstream | string): void {
+    if (this.isOver) return;
+    if (typeof upstream === 'string') {
+      this.sys.stderr(`nginx: [error] ${upstream}\n`);
+      return this.end(502);
+    }
+    this.upstream = upstream;
+    this.connect();
+  }
+
   /** Tries the next server; `status` is the answer if none is left. */
-  connect(status: 502 | 504 = 502): void {
-    const peer = (this.peer = this.request.upstream.next(this.sys.now(), this.tried));
+  private connect(status: 502 | 504 = 502): void {
+    const peer = (this.peer = this.upstream.next(this.sys.now(), this.tried));
     if (peer === undefined) return this.end(status);
     this.tried.add(peer);
     this.connections.dial(peer.host, peer.port, this.after('proxy_connect_timeout'), (server) => {
@@ -79,7 +90,7 @@ export class Relay implements Talk {
     const peer = this.peer!;
     const mayRepeat = this.server === undefined || this.request.isIdempotent;
     const status = reason.includes('timed out') ? 504 : 502;
-    this.request.lost(status === 504);
+    this.request.lost(status === 504, this.upstream.peers.length);
     peer.fails++;
     peer.failedAt = this.sys.now();
     this.sys.stderr(`nginx: [error] ${reason}, upstream: "${peer.host}:${peer.port}"\n`);
@@ -89,7 +100,7 @@ export class Relay implements Talk {
   }
 
   private answer(bytes: Uint8Array): void {
-    if (this.sent !== undefined) this.request.answered(bytes);
+    if (this.sent !== undefined) this.request.answered(bytes, this.upstream.peers.length);
     this.sent = undefined;
     this.peer!.fails = 0;
     this.deadline = this.after('proxy_read_timeout');
