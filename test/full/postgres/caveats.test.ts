@@ -34,3 +34,35 @@ it.each([
   lab.wait(2 * SECOND);
   expect(lab.command('host1', 'docker exec db psql -U postgres -tAc "show fsync"', SECOND)?.stdout).toBe(`${shown}\n`);
 });
+
+function withSettingsFile(text) {
+  const lab = new TestLab(labOf(1));
+  const type = (line) => lab.command('host1', line, 60 * SECOND);
+  type(`printf '${text}' > /my.conf`);
+  type('docker run -d --name db -e POSTGRES_PASSWORD=secret -v /my.conf:/my.conf postgres:19 -c config_file=/my.conf');
+  lab.wait(2 * SECOND);
+  const doubts = () =>
+    lab.commits
+      .flat()
+      .flatMap(({ records }) => records)
+      .flatMap(({ body }) => (isCaveatEvent(body) && body.doubts === 'answers' ? [body.detail] : []));
+  return { type, doubts };
+}
+
+it('follows the timeouts and fsync of postgresql.conf, but not an ALTER SYSTEM against them', () => {
+  const { type, doubts } = withSettingsFile('statement_timeout = 1s\\nfsync = off\\n');
+  expect(type('docker exec db psql -U postgres -tAc "show fsync"').stdout).toBe('off\n');
+  expect(type('docker exec db psql -U postgres -c "select pg_sleep(2)"').stderr).toContain('statement timeout');
+  expect(doubts()).toEqual([]);
+  type('docker exec db psql -U postgres -c "alter system set statement_timeout = 0"');
+  expect(doubts()).toEqual([expect.stringContaining('statement_timeout of ALTER SYSTEM')]);
+});
+
+it.each([
+  ['', ['postgres setting listen_addresses=localhost has no effect']],
+  ['listen_addresses = 172.17.0.2', []],
+])('with the file %j, a connection from outside raises %j', (text, raised) => {
+  const { type, doubts } = withSettingsFile(text);
+  expect([type('docker exec db psql -U postgres -c "select 1"').exit, doubts()]).toEqual([0, []]);
+  expect([type('docker run --rm postgres:19 pg_isready -h 172.17.0.2').exit, doubts()]).toEqual([0, raised]);
+});

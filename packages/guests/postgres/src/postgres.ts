@@ -6,12 +6,13 @@ import { join } from 'node:path';
 import { engineParts } from './engine/parts.js';
 import { syncPath } from './server/durable.js';
 import {
-  listenAddress,
+  listeningOf,
   reportFile,
   reportLoginsFile,
   reportSetting,
   reportSettingsFile,
   settingsIn,
+  withSettingsFile,
 } from './server/ignored.js';
 import { log } from './server/log.js';
 import { PostgresServer } from './server/server.js';
@@ -54,6 +55,7 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
   mkdirSync(databases, { recursive: true });
   const file = settings.get('config_file') ?? join(place, 'postgresql.conf');
   const text = (): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+  const inForce = withSettingsFile(settings, text());
   const server = new PostgresServer({
     folder: databases,
     superuser: wishes.user,
@@ -61,8 +63,8 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
     log,
     hear,
     parts: engineParts(__dirname),
-    settings: engineSettings(settings),
-    syncs: !OFF.test(settings.get('fsync') ?? ''),
+    settings: engineSettings(inForce),
+    syncs: !OFF.test(inForce.get('fsync') ?? ''),
     connectionsMax: Number(settings.get('max_connections') ?? DEFAULT_CONNECTIONS),
     ignoredConnectionsMax: settings.has('max_connections')
       ? undefined
@@ -77,7 +79,7 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
     writeFileSync(join(place, 'PG_VERSION'), `${MAJOR}\n`);
     syncPath(join(place, 'PG_VERSION'));
     await setUp(server, wishes);
-    await server.listen(port, '127.0.0.1');
+    await server.listen(port, { address: '127.0.0.1' });
     log(process.pid, 'LOG', READY);
     process.stdout.write('\n');
     if (!(await runInitFiles(server, wishes))) process.exit(1);
@@ -88,10 +90,10 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
   for (const [name, value] of settings) if (name !== 'listen_addresses') reportSetting(name, value);
   for (const name of ['postgresql.conf', 'pg_hba.conf']) if (existsSync(join(place, name))) reportFile(name);
 
-  reportSettingsFile(text());
+  reportSettingsFile(text(), settings);
   const logins = settings.get('hba_file') ?? join(place, 'pg_hba.conf');
   if (existsSync(logins)) reportLoginsFile(readFileSync(logins, 'utf8'));
-  await server.listen(port, listenAddress(settings, text(), port));
+  await server.listen(port, listeningOf(settings, text(), port));
   log(process.pid, 'LOG', `listening on IPv4 address "0.0.0.0", port ${port}`);
   log(process.pid, 'LOG', READY);
 }

@@ -1,5 +1,5 @@
 import { GIVEN_CAVEAT } from '../caveat.js';
-import { listenAddress, reportLoginsFile, reportSettingsFile } from './ignored.js';
+import { listeningOf, reportLoginsFile, reportSettingsFile } from './ignored.js';
 
 it.each<[Record<string, string>, string, string | undefined, boolean]>([
   [{}, '', undefined, false],
@@ -11,7 +11,7 @@ it.each<[Record<string, string>, string, string | undefined, boolean]>([
   const report = jest.fn();
   Reflect.set(globalThis, GIVEN_CAVEAT, report);
   try {
-    expect(listenAddress(new Map(Object.entries(settings)), file, 5432)).toBe(address);
+    expect(listeningOf(new Map(Object.entries(settings)), file, 5432).address).toBe(address);
   } finally {
     Reflect.deleteProperty(globalThis, GIVEN_CAVEAT);
   }

@@ -27,6 +27,8 @@ const TUNING = new RegExp(
   ].join('|')})$`,
 );
 const AS_SIMULATED = /^(?:port=5432|(?:fsync|synchronous_commit|full_page_writes)=on|\w+_timeout=0)$/;
+/** These of postgresql.conf are taken as if they stood on the command line. */
+const FOLLOWED = /^(?:fsync|(?:statement|lock|transaction|idle_(?:in_transaction_)?session)_timeout)$/;
 const STOCK_FORMATS = /^(?:datestyle=iso, ?mdy|timezone=(?:etc\/)?utc)$/;
 const FILE_LINE = /^[ \t]*([\w.]+)[ \t]*=?[ \t]*(?:'([^'\n]*)'|([^\s#]+))/gm;
 const OPEN_TO_ALL = /^\s*host\s+all\s+all\s+(?:all|0\.0\.0\.0\/0)\s/m;
@@ -35,6 +37,9 @@ const LISTEN_LINE = /^\s*listen_addresses\s*=?\s*('[^']*'|[^\s#]+)/gm;
 const SET = /\b(alter\s+system\s+)?set\s+(?:session\s+|local\s+)?(\w+)\s*(?:=|\sto\s)\s*'?([^\s';]*)/gi;
 const DEFINES_LOGIN = /^\s*(?:create|alter)\s+(?:role|user|database)\b/i;
 const LOGIN_LIMITS = /\b(?:connection\s+limit|allow_connections|valid\s+until)\b/gi;
+
+/** What the server has taken from postgresql.conf at its start. ALTER SYSTEM cannot override it. */
+const followed = new Map<string, string>();
 
 /** Reports a setting of the command line or of a new connection, if it is ignored. */
 export function reportSetting(name: string, value: string): void {
@@ -51,17 +56,24 @@ export function reportStatement(sql: string): void {
   if (!/^\s*(?:set|alter)\b/i.test(sql)) return;
   for (const [, system, typed = '', value = ''] of sql.matchAll(SET)) {
     const name = typed.toLowerCase();
-    if (system !== undefined && COMMAND_LINE_ONLY.test(name))
+    if (system !== undefined && (COMMAND_LINE_ONLY.test(name) || followed.has(name)))
       reportCaveat('setting-of-answers', 'postgres', `${name} of ALTER SYSTEM`);
     else reportSetting(name, value);
   }
 }
 
+export interface Listening {
+  /** Absent for every address. */
+  readonly address?: string;
+  /** Those to which the real server would keep. */
+  readonly ignoredHosts?: readonly string[];
+}
+
 /**
- * Where the server listens: on `0.0.0.0`, or on every address for undefined. The clients in its container connect by
- * TCP, so other values of `listen_addresses` are only reported. `file` is the text of postgresql.conf.
+ * Where the server listens. The clients in its container connect by TCP, so values of `listen_addresses` that name
+ * single addresses are only reported. `file` is the text of postgresql.conf.
  */
-export function listenAddress(settings: ReadonlyMap<string, string>, file: string, port: number): string | undefined {
+export function listeningOf(settings: ReadonlyMap<string, string>, file: string, port: number): Listening {
   const inFile = [...file.matchAll(LISTEN_LINE)].at(-1)?.[1];
   // The official image sets `*` in its own file, and PostgreSQL's default is localhost.
   const value = settings.get('listen_addresses') ?? inFile ?? (settings.has('config_file') ? 'localhost' : '*');
@@ -69,10 +81,17 @@ export function listenAddress(settings: ReadonlyMap<string, string>, file: strin
     .replaceAll("'", '')
     .split(',')
     .map((each) => each.trim());
-  if (hosts.includes('*') || (hosts.includes('0.0.0.0') && hosts.includes('::'))) return undefined;
-  if (hosts.join() === '0.0.0.0') return hosts[0];
+  if (hosts.includes('*') || (hosts.includes('0.0.0.0') && hosts.includes('::'))) return {};
+  if (hosts.join() === '0.0.0.0') return { address: '0.0.0.0' };
   reportCaveat('setting-of-listening', 'postgres', 'setting listen_addresses', String(port));
-  return undefined;
+  return { ignoredHosts: hosts };
+}
+
+/** Reports a connection from outside the container to `address`, if the real server may not listen there. */
+export function reportArrival({ ignoredHosts }: Listening, address: string): void {
+  const own = address.replace(/^::ffff:/, '');
+  if (ignoredHosts?.some((host) => host === own || host === (own.includes(':') ? '::' : '0.0.0.0')) !== false) return;
+  reportCaveat('setting-of-answers', 'postgres', `listen_addresses=${ignoredHosts.join()}`);
 }
 
 /** The settings in the text of postgresql.conf, in lower case. */
@@ -81,9 +100,18 @@ export const settingsIn = (text: string): ReadonlyMap<string, string> =>
     text.matchAll(FILE_LINE).map(([, name, quoted, word]) => [name!.toLowerCase(), (quoted ?? word!).toLowerCase()]),
   );
 
-/** Reports each line of postgresql.conf that a client could notice. The server sees to its address and its limit. */
-export function reportSettingsFile(text: string): void {
+/** The settings of the command line, and those in the text of postgresql.conf that the server follows. */
+export function withSettingsFile(commandLine: ReadonlyMap<string, string>, text: string): ReadonlyMap<string, string> {
   for (const [name, value] of settingsIn(text)) {
+    if (FOLLOWED.test(name) && !AS_SIMULATED.test(`${name}=${value}`)) followed.set(name, value);
+  }
+  return new Map([...followed, ...commandLine]);
+}
+
+/** Reports each line of postgresql.conf that a client could notice. The server sees to its address and its limit. */
+export function reportSettingsFile(text: string, commandLine: ReadonlyMap<string, string> = new Map()): void {
+  for (const [name, value] of settingsIn(text)) {
+    if (commandLine.has(name) || followed.get(name) === value) continue;
     if (name === 'listen_addresses' || name === 'max_connections') continue;
     if ([AS_SIMULATED, STOCK_FORMATS].some((usual) => usual.test(`${name}=${value}`))) continue;
     if (SETTINGS.some(([, names]) => names.test(name))) reportSetting(name, value);

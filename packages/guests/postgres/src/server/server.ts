@@ -9,6 +9,7 @@ import type { Client } from './client.js';
 import { Database, type DatabaseOptions } from './database.js';
 import { replaceFile } from './durable.js';
 import { greet, type Host } from './greeting.js';
+import { type Listening, reportArrival } from './ignored.js';
 import type { Method } from './proof.js';
 import { type Role, ROLES, rolesFrom } from './roles.js';
 import type { SharedCatalogue } from './shared-catalogue.js';
@@ -35,7 +36,12 @@ const SYSTEM_SETTINGS = 'postgresql.auto.conf';
 
 export class PostgresServer implements Host, Postmaster {
   roles: ReadonlyMap<string, Role> = new Map();
-  private readonly listener = createServer((socket) => void greet(socket, this));
+  private readonly listener = createServer((socket) => {
+    const { localAddress } = socket;
+    if (localAddress !== undefined && !LOCAL.test(localAddress)) reportArrival(this.listening, localAddress);
+    void greet(socket, this);
+  });
+  private listening: Listening = {};
   private readonly clients = new Map<number, { readonly client: Client; readonly secret: number }>();
   private readonly databases = new Map<string, Promise<Database>>();
   private readonly started = new Map<string, Database>();
@@ -150,13 +156,13 @@ export class PostgresServer implements Host, Postmaster {
     if (found?.secret === secret) found.client.cancel();
   }
 
-  /** Takes connections on that address, or on all. */
-  async listen(port: number, address?: string): Promise<void> {
+  async listen(port: number, listening: Listening): Promise<void> {
     const { listener } = this;
+    this.listening = listening;
     if (listener.listening) listener.close();
     await new Promise<void>((done, failed) => {
       listener.once('error', failed);
-      listener.listen(port, address, done);
+      listener.listen(port, listening.address, done);
     });
   }
 
