@@ -65,7 +65,7 @@ export function reportStatement(sql: string): void {
 export interface Listening {
   /** Absent for every address. */
   readonly address?: string;
-  /** Those to which the real server would keep. */
+  /** The only hosts on which the real server would listen. */
   readonly ignoredHosts?: readonly string[];
 }
 
@@ -89,8 +89,10 @@ export function listeningOf(settings: ReadonlyMap<string, string>, file: string,
 
 /** Reports a connection from outside the container to `address`, if the real server may not listen there. */
 export function reportArrival({ ignoredHosts }: Listening, address: string): void {
+  if (ignoredHosts === undefined) return;
   const own = address.replace(/^::ffff:/, '');
-  if (ignoredHosts?.some((host) => host === own || host === (own.includes(':') ? '::' : '0.0.0.0')) !== false) return;
+  const wildcard = own.includes(':') ? '::' : '0.0.0.0';
+  if (ignoredHosts.includes(own) || ignoredHosts.includes(wildcard)) return;
   reportCaveat('setting-of-answers', 'postgres', `listen_addresses=${ignoredHosts.join()}`);
 }
 
