@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import type { ServerKind } from '@netreel/runtime';
 import { TOUR, temporaryFolder } from '../../support/command.js';
-import { Cluster, type Golden, NO_COPIES, describeWithServers, golden, runProcesses,
-  until } from '../../support/cluster.js';
+import { Cluster, type Golden, NO_COPIES, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 
 describeWithServers('a power cut of', () => {
 

@@ -9,7 +9,8 @@ import type { LabProcesses } from '@netreel/lab';
 import { controlCodec } from '@netreel/protocol';
 import { findServer, natsBus, startServer } from '@netreel/runtime';
 import { Cluster, type Disturbance, type Golden, NO_COPIES, type Processed, describeWithServers, golden, runProcesses,
-  tellRedis, until } from '../../support/cluster.js';
+  tellRedis } from '../../support/cluster.js';
+import { until } from '../../support/until.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
 import { Relay } from '../../support/relay.js';
 

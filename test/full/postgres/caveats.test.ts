@@ -37,7 +37,7 @@ it.each([
 
 function withSettingsFile(text) {
   const lab = new TestLab(labOf(1));
-  const type = (line) => lab.command('host1', line, 60 * SECOND);
+  const type = (line) => lab.command('host1', line, 60 * SECOND)!;
   type(`printf '${text}' > /my.conf`);
   type('docker run -d --name db -e POSTGRES_PASSWORD=secret -v /my.conf:/my.conf postgres:19 -c config_file=/my.conf');
   lab.wait(2 * SECOND);
