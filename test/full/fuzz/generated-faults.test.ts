@@ -6,9 +6,10 @@ import { UserError } from '@netreel/errors';
 import { pathsOf, runAndRecord } from '@netreel/lab';
 import { hasCommands, hasOperations, readScenario, withOptionalFaults } from '@netreel/scenario';
 import { conclusionOf } from '@netreel/views';
-import { type WrittenScenario, generateScenario } from '../../../packages/labs/scenario/test/generate.js';
+import type { WrittenScenario } from '../../../packages/labs/scenario/test/generate.js';
 import { temporaryFolder } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { runnableScenario } from './runnable-scenario.js';
 
 type Keys = Readonly<Record<string, unknown>>;
 
@@ -44,7 +45,7 @@ function withPlainWorkloads(scenario: WrittenScenario): WrittenScenario {
 
 /** By slip: the forms of the scenario that have it. All its other faults are optional, so a doubt is about this one. */
 function slipsOf(seed: number): Record<string, WrittenScenario[]> {
-  const { meanwhile: _meanwhile, ...scenario } = generateScenario(seed);
+  const { meanwhile: _meanwhile, ...scenario } = runnableScenario(seed);
   const places = scenario.steps.flatMap((step, place) => ('fault' in step ? place : []));
   const place = places[seed % places.length]!;
   const steps = scenario.steps.map(withOptionalFaults);

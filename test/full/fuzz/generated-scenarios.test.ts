@@ -8,10 +8,11 @@ import { readScenario, storedEngine } from '@netreel/scenario';
 import { NEVER } from '@netreel/sim';
 import { runTrial } from '@netreel/trials';
 import { conclusionOf } from '@netreel/views';
-import { PARTS, exampleWith, generateScenario, keysOf } from '../../../packages/labs/scenario/test/generate.js';
+import { PARTS, exampleWith, keysOf } from '../../../packages/labs/scenario/test/generate.js';
 import { describeWithServers } from '../../support/cluster.js';
 import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { runnableScenario } from './runnable-scenario.js';
 
 /** In so many seeds, each key has its turn. */
 const ONE_ROUND = Math.max(...PARTS.map((part) => keysOf(part).length));
@@ -46,7 +47,7 @@ function meaningOf(text: string): unknown {
 
 /** A failure shows the scenario. */
 async function withScenario(seed, test) {
-  const text = JSON.stringify(generateScenario(seed));
+  const text = JSON.stringify(runnableScenario(seed));
   await test(text).catch((error) => {
     throw new Error(`${error.stack}\n${text}`);
   });

@@ -8,9 +8,9 @@ import { hasOperations, readScenario } from '@netreel/scenario';
 import { Underlay } from '@netreel/sim';
 import { conclusionOf } from '@netreel/views';
 import { LACKING } from '../../../packages/interfaces/library/src/lacking-keys.js';
-import { generateScenario } from '../../../packages/labs/scenario/test/generate.js';
 import { temporaryFolder } from '../../support/command.js';
 import { IS_EXHAUSTIVE } from '../../support/extent.js';
+import { runnableScenario } from './runnable-scenario.js';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the generator draws any key with any value
 type Keys = Record<string, any>;
@@ -228,7 +228,7 @@ async function asTest(written: Keys, hopMs: number) {
 }
 
 it.each(SEEDS)('seed %i', async (seed) => {
-  const written = commonPart(generateScenario(seed));
+  const written = commonPart(runnableScenario(seed));
   const { hopMs, workloads, ...ofFile } = await asFile(written);
   const { errors, ...ofTest } = await asTest(written, hopMs);
   // A workload that has thrown has returned no figures.
