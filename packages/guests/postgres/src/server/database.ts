@@ -6,11 +6,13 @@ import { fieldsOf, messagesIn } from '../wire/read.js';
 import { quotedText } from '../wire/sql.js';
 import type { Postmaster } from './administration.js';
 import { Backend } from './backend.js';
+import type { Client } from './client.js';
+import { parseTimeout } from './idle-timers.js';
 import { DataFile } from './data-file.js';
 import type { Log } from './log.js';
-import { rowsOf } from './settings.js';
+import { rowsOf, valueIn } from './settings.js';
 import { SHARED, type SharedCatalogue, sharedFrom, teaching } from './shared-catalogue.js';
-import { Waiting, WAITING } from './waiting.js';
+import { WAITING, WAIT_TIMEOUTS, Waiting } from './waiting.js';
 
 export interface DatabaseOptions {
   readonly name: string;
@@ -55,12 +57,15 @@ const REPORTED = [
   'TimeZone',
 ];
 
+/** These are needed while the session is busy, so PostgreSQL is not asked for them then. */
+const TIMEOUTS = ['idle_session_timeout', ...WAIT_TIMEOUTS] as const;
+
 export class Database {
   readonly backend: Backend;
   /** What a session is told when it begins. */
   parameters: ReadonlyMap<string, string> = new Map();
-  /** `idle_session_timeout` of a session that sets none. */
-  idleSessionTimeout = '';
+  /** Of a session that sets none. */
+  private timeouts: ReadonlyMap<string, string> = new Map();
   /** Whether `synchronous_commit` was on after the last statement. */
   private wasSynchronous = true;
 
@@ -76,7 +81,7 @@ export class Database {
       superuser,
       log,
       save,
-      waiting: new Waiting(WAITING, log),
+      waiting: new Waiting(WAITING, log, (client, setting) => this.timeoutMsOf(client, setting)),
       changedShared: () => changedShared(this),
       rested: () => this.keepLogShort(),
       postmaster,
@@ -140,7 +145,12 @@ export class Database {
         `select name, setting from pg_settings where name in (${REPORTED.map(quotedText).join()}) order by lower(name)`,
       ) as [string, string][],
     );
-    this.idleSessionTimeout = this.engine.builtins.setting('idle_session_timeout');
+    this.timeouts = new Map(TIMEOUTS.map((name) => [name, this.engine.builtins.setting(name)]));
+  }
+
+  /** 0 for none. */
+  timeoutMsOf(client: Client, name: (typeof TIMEOUTS)[number]): number {
+    return parseTimeout(valueIn(client.settings, name) ?? this.timeouts.get(name)!);
   }
 
   rows(sql: string): (string | null)[][] {

@@ -5,12 +5,11 @@ import type { Socket } from 'node:net';
 import { authentication, keyData, parameterStatus, readyForQuery } from '../wire/write.js';
 import { Client } from './client.js';
 import type { Database } from './database.js';
-import { parseTimeout } from './idle-timers.js';
 import { reportSetting } from './ignored.js';
 import { Mailbox, Refusal } from './mailbox.js';
 import { isProved, type Method } from './proof.js';
 import type { Role } from './roles.js';
-import { setting, userSetting, valueIn } from './settings.js';
+import { setting, userSetting } from './settings.js';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
@@ -124,9 +123,8 @@ function admit(
     if (reported !== undefined && value !== '' && !WRITTEN_OTHERWISE.test(name)) told.set(reported, value);
   }
   client.activity.applicationName = told.get('application_name') ?? '';
-  // The session may be busy, so this one timeout is not asked of PostgreSQL.
-  const idleTimeout = valueIn(client.settings, 'idle_session_timeout') ?? database.idleSessionTimeout;
-  client.timers.timeouts = { sessionMs: parseTimeout(idleTimeout), inTransactionMs: 0, transactionMs: 0 };
+  const sessionMs = database.timeoutMsOf(client, 'idle_session_timeout');
+  client.timers.timeouts = { sessionMs, inTransactionMs: 0, transactionMs: 0 };
   backend.clients.add(client);
   host.admit(client, secret);
   client.reply(

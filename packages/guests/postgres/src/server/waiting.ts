@@ -1,6 +1,7 @@
 // Connections wait while another one is in a transaction that it cannot leave: PGlite has one session. The log
 // tells who waits for whom, and nobody waits for ever, not even when an application waits for itself.
 
+import { reportCaveat } from '../caveat.js';
 import type { Complaint } from '../wire/write.js';
 import type { Client } from './client.js';
 import { IDLE_IN_TRANSACTION } from './idle-timers.js';
@@ -20,6 +21,9 @@ export const WAITING: WaitingTimes = { toldAfterMs: 1000, failsAfterMs: 10_000, 
 export const ONE_AT_A_TIME =
   'This PostgreSQL runs in a simulated container: one transaction at a time, all others wait.';
 
+/** These would end a wait for a lock. Here nobody knows whether the real server would have waited. */
+export const WAIT_TIMEOUTS = ['lock_timeout', 'statement_timeout'] as const;
+
 export class Waiting {
   private readonly timers = new Map<Client, NodeJS.Timeout[]>();
   private idle: { readonly holder: Client; readonly timer: NodeJS.Timeout } | undefined;
@@ -27,6 +31,7 @@ export class Waiting {
   constructor(
     private readonly times: WaitingTimes,
     private readonly log: Log,
+    private readonly timeoutMsOf: (client: Client, name: (typeof WAIT_TIMEOUTS)[number]) => number,
   ) {}
 
   begins(client: Client, holder: Client): void {
@@ -41,7 +46,11 @@ export class Waiting {
       toldAfterMs,
     );
     const fails = setTimeout(() => client.fail(tooLong(holder, failsAfterMs)), failsAfterMs);
-    this.timers.set(client, [told, fails]);
+    const doubts = WAIT_TIMEOUTS.flatMap((name) => {
+      const ms = this.timeoutMsOf(client, name);
+      return ms > 0 ? setTimeout(() => reportCaveat('setting-of-answers', 'postgres', name), ms) : [];
+    });
+    this.timers.set(client, [told, fails, ...doubts]);
     this.watch(holder);
   }
 
