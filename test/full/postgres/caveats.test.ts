@@ -67,17 +67,20 @@ it.each([
   expect([type('docker run --rm postgres:19 pg_isready -h 172.17.0.2').exit, doubts()]).toEqual([0, raised]);
 });
 
-it.each([
-  ['lock_timeout = 1s', '', ['lock_timeout']],
-  ['statement_timeout = 1s', '', ['statement_timeout']],
-  ['', 'alter role postgres set lock_timeout = 1000', ['lock_timeout']],
-  ['lock_timeout = 9s', '', []],
-])('with the file %j and after %j, a wait of 3 s for a row doubts %j', (text, statement, names) => {
-  const { type, doubts } = withSettingsFile(text);
+it.each<[{ file?: string; before?: string; options?: string; own?: string[] }, string[]]>([
+  [{ file: 'lock_timeout = 1s' }, ['lock_timeout']],
+  [{ file: 'statement_timeout = 1s' }, ['statement_timeout']],
+  [{ before: 'alter role postgres set lock_timeout = 1000' }, ['lock_timeout']],
+  [{ options: '-c lock_timeout=1s' }, ['lock_timeout']],
+  [{ own: ['begin', 'set local lock_timeout = 1000'] }, ['lock_timeout']],
+  [{ own: ['update t set n = 4', 'set lock_timeout = 1000'] }, []],
+  [{ file: 'lock_timeout = 9s' }, []],
+])('with %j, a wait of 3 s for a row doubts %j', ({ file = '', before = '', options = '', own = [] }, names) => {
+  const { type, doubts } = withSettingsFile(file);
   const psql = (...statements: string[]) => `db psql -U postgres ${statements.map((each) => `-c '${each}'`).join(' ')}`;
-  type(`docker exec ${psql(`create table t as select 1 n; ${statement}`)}`);
+  type(`docker exec ${psql(`create table t as select 1 n; ${before}`)}`);
   type(`docker exec -d ${psql('set statement_timeout = 0', 'begin', 'update t set n = 2', 'select pg_sleep(4)')}`);
   type('sleep 1');
-  expect(type(`docker exec ${psql('update t set n = 3')}`).exit).toBe(0);
+  expect(type(`docker exec -e 'PGOPTIONS=${options}' ${psql(...own, 'update t set n = 3')}`).exit).toBe(0);
   expect(doubts()).toEqual(names.map((name) => `postgres setting ${name} has no effect`));
 });

@@ -4,11 +4,11 @@ import { connect } from 'node:net';
 import { Connection, ConnectionFailure, type Line, type Ports } from './connection.js';
 import type { Options } from './options.js';
 
-export type Place = Pick<Options, 'host' | 'port' | 'user' | 'password' | 'database'>;
+export type Place = Pick<Options, 'host' | 'port' | 'user' | 'password' | 'database' | 'serverOptions'>;
 
 /** Connects and logs in. */
 export async function open(
-  { host = '127.0.0.1', port, user, password, database }: Place,
+  { host = '127.0.0.1', port, user, password, database, serverOptions }: Place,
   ports: Ports,
   program = 'psql',
 ): Promise<Connection> {
@@ -27,7 +27,12 @@ export async function open(
   });
   const connection = new Connection(socket as Line, ports);
   try {
-    await connection.logIn(user, password, { database, application_name: program, client_encoding: 'UTF8' });
+    await connection.logIn(user, password, {
+      database,
+      application_name: program,
+      client_encoding: 'UTF8',
+      ...(serverOptions && { options: serverOptions }),
+    });
   } catch (error) {
     const { message } = error as Error;
     throw new ConnectionFailure(`${place} (${socket.remoteAddress ?? host}), port ${port} failed: ${message}`);

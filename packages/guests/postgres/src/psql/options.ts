@@ -13,6 +13,8 @@ export interface Options {
   readonly user: string;
   readonly password: string | undefined;
   readonly database: string;
+  /** For the server, such as `-c lock_timeout=1s`. */
+  readonly serverOptions: string | undefined;
   /** Texts and files in the order in which they were given. */
   readonly work: readonly Work[];
   readonly format: Format;
@@ -80,6 +82,7 @@ export function readOptions(argv: readonly string[], env: Readonly<Record<string
     host: last('h') ?? place['host'] ?? env['PGHOST'],
     port: Number(port),
     password: place['password'] ?? env['PGPASSWORD'],
+    serverOptions: place['options'] ?? env['PGOPTIONS'],
     output: last('o'),
     database: place['dbname'] ?? env['PGDATABASE'] ?? (has('l') ? 'postgres' : user),
     format: {
@@ -105,13 +108,14 @@ export function readOptions(argv: readonly string[], env: Readonly<Record<string
 export function placeOf(
   given: Given,
   env: Readonly<Record<string, string | undefined>>,
-): Pick<Options, 'host' | 'port' | 'user' | 'password'> {
+): Pick<Options, 'host' | 'port' | 'user' | 'password' | 'serverOptions'> {
   const last = (letter: string): string | undefined => given.filter(([each]) => each === letter).at(-1)?.[1];
   return {
     host: last('h') ?? env['PGHOST'],
     port: Number(last('p') ?? env['PGPORT'] ?? DEFAULT_PORT),
     user: last('U') ?? env['PGUSER'] ?? env['USER'] ?? 'root',
     password: env['PGPASSWORD'],
+    serverOptions: env['PGOPTIONS'],
   };
 }
 
@@ -150,7 +154,7 @@ export function lettersOf(
 function placeIn(text: string | undefined): Readonly<Record<string, string | undefined>> {
   if (text === undefined) return {};
   if (/^postgres(?:ql)?:\/\//.test(text)) {
-    const { hostname, port, username, password, pathname } = new URL(text);
+    const { hostname, port, username, password, pathname, searchParams } = new URL(text);
     const part = (value: string): string | undefined => decodeURIComponent(value) || undefined;
     return {
       host: part(hostname),
@@ -158,6 +162,7 @@ function placeIn(text: string | undefined): Readonly<Record<string, string | und
       user: part(username),
       password: part(password),
       dbname: part(pathname.slice(1)),
+      options: searchParams.get('options') ?? undefined,
     };
   }
   if (!text.includes('=')) return { dbname: text };

@@ -204,7 +204,9 @@ export class Backend {
     const { builtins } = this.ports.engine;
     const tags = commandTags(answer);
     for (const tag of tags) this.completed(client, tag);
-    client.timers.timeouts = idleTimeouts((name) => builtins.setting(name));
+    const setting = (name: string): string => builtins.setting(name);
+    client.timers.timeouts = idleTimeouts(setting);
+    this.ports.waiting.ran(client, tags, setting);
     client.activity.applicationName = builtins.setting('application_name');
     const reply = client.answered(answer);
     if (!client.isInTransaction) this.endTransaction(client, answer);

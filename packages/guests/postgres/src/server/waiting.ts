@@ -24,7 +24,13 @@ export const ONE_AT_A_TIME =
 /** These would end a wait for a lock. Here nobody knows whether the real server would have waited. */
 export const WAIT_TIMEOUTS = ['lock_timeout', 'statement_timeout'] as const;
 
+/** The tags of statements that would not have waited on a real server, and may set a timeout for one that would. */
+const PREPARES = /^(?:SET|BEGIN|START)\b/;
+
 export class Waiting {
+  private readonly beganAt = new Map<Client, number>();
+  /** Until the connection has run a statement that may need a lock. */
+  private readonly waitedMs = new WeakMap<Client, number>();
   private readonly timers = new Map<Client, NodeJS.Timeout[]>();
   private idle: { readonly holder: Client; readonly timer: NodeJS.Timeout } | undefined;
 
@@ -48,15 +54,30 @@ export class Waiting {
     const fails = setTimeout(() => client.fail(tooLong(holder, failsAfterMs)), failsAfterMs);
     const doubts = WAIT_TIMEOUTS.flatMap((name) => {
       const ms = this.timeoutMsOf(client, name);
-      return ms > 0 ? setTimeout(() => reportCaveat('setting-of-answers', 'postgres', name), ms) : [];
+      return ms > 0 ? setTimeout(reportTimeout, ms, name) : [];
     });
     this.timers.set(client, [told, fails, ...doubts]);
+    this.beganAt.set(client, Date.now());
     this.watch(holder);
   }
 
   ends(client: Client): void {
     for (const timer of this.timers.get(client) ?? []) clearTimeout(timer);
     this.timers.delete(client);
+    const waitedMs = Date.now() - (this.beganAt.get(client) ?? Infinity);
+    if (waitedMs > (this.waitedMs.get(client) ?? 0)) this.waitedMs.set(client, waitedMs);
+    this.beganAt.delete(client);
+  }
+
+  /** The connection has run statements with these tags, which may have set a timeout that its wait has outlasted. */
+  ran(client: Client, tags: readonly string[], setting: (name: string) => string): void {
+    const waitedMs = this.waitedMs.get(client);
+    if (waitedMs === undefined) return;
+    for (const name of WAIT_TIMEOUTS) {
+      const ms = Number(setting(name));
+      if (ms > 0 && ms <= waitedMs) reportTimeout(name);
+    }
+    if (!tags.every((tag) => PREPARES.test(tag))) this.waitedMs.delete(client);
   }
 
   /** Others wait for it: it has to go on. */
@@ -78,6 +99,8 @@ export class Waiting {
     this.idle = undefined;
   }
 }
+
+const reportTimeout = (name: string): void => reportCaveat('setting-of-answers', 'postgres', name);
 
 const tooLong = ({ name }: Client, ms: number): Complaint => ({
   code: '55P03',
