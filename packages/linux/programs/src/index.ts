@@ -13,7 +13,7 @@ export { REASONS, serveRequests, wantsToStay } from './program/http/server.js';
 export { serve } from './program/service/serve.js';
 export { connectTo, receiveSome, sendAll } from './program/stream/stream.js';
 export { APK, APT } from './program/package/installed.js';
-export { EMBEDDED_TTL_SECONDS, EmbeddedDns } from './dns/embedded-dns.js';
+export { EmbeddedDns } from './dns/embedded-dns.js';
 export type { NameTrouble } from './dns/embedded-dns.js';
 export { DnsServer } from './dns/dns-server.js';
 export { tcpProxy, udpProxy } from './program/stream/proxy.js';

@@ -9,7 +9,7 @@ import { DnsListener, type ListenerPort, type Query } from './listener.js';
 import { addressOfReverseName } from './resolver.js';
 
 /** Of every answer from the tables. */
-export const EMBEDDED_TTL_SECONDS = 600;
+const TTL_SECONDS = 600;
 /** Questions that may wait for servers outside at one time; further ones are dropped. It was 100 before 2018. */
 const FORWARDED_MAX = 1024;
 
@@ -92,8 +92,7 @@ export class EmbeddedDns {
   private reverse({ name, question }: Query): DnsRecord[] | undefined {
     const address = addressOfReverseName(name);
     const target = address === undefined ? undefined : this.options.names.reverse(address);
-    return target === undefined ? undefined
-      : [{ type: 'PTR', name: question.name, ttlSeconds: EMBEDDED_TTL_SECONDS, target }];
+    return target === undefined ? undefined : [{ type: 'PTR', name: question.name, ttlSeconds: TTL_SECONDS, target }];
   }
 
   private forward({ name, question }: Query, missing: number): DnsRecord[] | undefined {
@@ -101,7 +100,7 @@ export class EmbeddedDns {
     const known = this.options.names.resolve(name, question.type);
     if (known === 'unknown') return undefined;
     if (question.type === 'MX') return [];
-    const head = { name: question.name, ttlSeconds: EMBEDDED_TTL_SECONDS };
+    const head = { name: question.name, ttlSeconds: TTL_SECONDS };
     const asked = known.addresses.filter((address) => (typeof address === 'string') === (question.type === 'AAAA'));
     // The same ones are missing each time.
     const told = missing === 0 ? asked

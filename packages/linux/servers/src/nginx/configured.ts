@@ -27,7 +27,7 @@ import { Relay, type RelayRequest } from './relay.js';
 import { Resolver } from './resolver.js';
 import { inherited } from './routing.js';
 import { type Site, statusLine } from './site.js';
-import { type Upstream, peerOf, resolveUpstreams } from './upstreams.js';
+import { type Upstream, resolveUpstreams, upstreamOfVariable } from './upstreams.js';
 
 interface Loaded {
   readonly listeners: readonly Listener[];
@@ -141,8 +141,8 @@ export class ConfiguredServer implements ConnectionService {
 
   private relay(authority: string, request: Omit<RelayRequest, 'lost'>): Relay {
     const { scope } = request;
-    const upstream = this.loaded.upstreams.get(authority);
-    if (upstream !== undefined) this.doubts.passed(scope, authority, upstream.peers.length);
+    const upstream = this.loaded.upstreams.get(authority) ?? upstreamOfVariable(authority);
+    this.doubts.passed(upstream);
     const relay = new Relay(this.sys, this.connections, {
       ...request,
       answered: (bytes, servers) => {
@@ -156,8 +156,7 @@ export class ConfiguredServer implements ConnectionService {
       },
     });
     this.relays.add(relay);
-    if (upstream === undefined) this.resolver.find(scope, peerOf([authority]), (found) => relay.start(found));
-    else relay.start(upstream);
+    this.resolver.find(scope, upstream, (found) => relay.start(found));
     return relay;
   }
 

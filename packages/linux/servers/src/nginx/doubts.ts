@@ -8,7 +8,7 @@ import { type SettingCaveat, anyOf } from '../ignored.js';
 import { type Directive, named } from './configuration.js';
 import { ignoredOf } from './ignored.js';
 import { type Scope, inherited } from './routing.js';
-import { spanOf } from './upstreams.js';
+import { type Upstream, spanOf } from './upstreams.js';
 
 /** A request that has found its location. */
 export interface Routed {
@@ -75,13 +75,12 @@ export class DirectiveDoubts {
     }
   }
 
-  /** A request goes to the upstream with this name and so many servers. */
-  passed(scope: Scope, upstream: string, servers: number): void {
-    const own = named(scope.at(-1)!.block, 'upstream').find(({ words }) => words[0] === upstream);
+  /** A request goes to this upstream. */
+  passed({ block: own, peers: { length: servers } }: Upstream): void {
     for (const setting of own?.block.flatMap(ignoredOf) ?? []) {
       if (setting === 'keepalive') this.report('setting-of-speed', setting);
       else if (setting.startsWith('server ')) this.report('setting-of-answers', setting);
-      else if (servers === 1 || setting.startsWith('keepalive_')) continue;
+      else if (servers === 1 || /^(?:keepalive_|resolver)/.test(setting)) continue;
       // Among idle servers it takes turns too.
       else if (setting === 'least_conn' && this.openCount() === 0) continue;
       else
@@ -92,7 +91,7 @@ export class DirectiveDoubts {
     }
   }
 
-  /** A request goes to a name in a variable. The container's own name server is asked, whichever `resolver` names. */
+  /** A request needs the `resolver`, which is simulated only if it names Docker's server. */
   resolved(resolver: Directive): void {
     if (ignoredOf(resolver).length > 0) this.report('setting-of-answers', 'resolver');
   }

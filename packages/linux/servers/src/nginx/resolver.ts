@@ -1,16 +1,36 @@
-// The names in a `proxy_pass` with variables, which nginx looks up for a request and then remembers.
+// The names that nginx looks up while it runs: those in a `proxy_pass` with variables, and servers with `resolve`. Its
+// resolver reads no hosts file and appends no search domain.
 
 import type { Sys } from '@netreel/process';
-import { type Connections, EMBEDDED_TTL_SECONDS, resolve } from '@netreel/programs';
-import { SECOND, type SimTime } from '@netreel/sim';
-import { formatAddress, parseAddress } from '@netreel/wire';
+import { type Connections, askServers, readResolvConf } from '@netreel/programs';
+import { type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { type Address, DNS_PORT, formatAddress, isDnsName, parseAddress } from '@netreel/wire';
+import type { Directive } from './configuration.js';
 import type { DirectiveDoubts } from './doubts.js';
+import { ignoredOf } from './ignored.js';
 import { type Scope, inherited } from './routing.js';
 import { type Peer, Upstream, spanOf } from './upstreams.js';
 
+interface AddressRecord {
+  readonly address: Address;
+  readonly ttlSeconds: number;
+}
+
+/** A question is repeated after 5 s, within the default `resolver_timeout` of 30 s. */
+const ASKING = {
+  recursive: true,
+  overTcp: false,
+  takesTruncated: false,
+  port: DNS_PORT,
+  timeoutNs: 5 * SECOND,
+  tries: 6,
+};
+
+const isNamed = ({ lookup, host }: Peer): boolean => lookup !== undefined && parseAddress(host) === undefined;
+const keyOf = ({ lookup, host, port, weight, isBackup }: Peer): string => [lookup, host, port, weight, isBackup].join();
+
 export class Resolver {
-  /** By host and port. */
-  private readonly answers = new Map<string, { readonly upstream: Upstream; readonly until: SimTime }>();
+  private readonly answers = new Map<string, { readonly peers: readonly Peer[]; readonly until: SimTime }>();
 
   constructor(
     private readonly sys: Sys,
@@ -18,37 +38,65 @@ export class Resolver {
     private readonly doubts: DirectiveDoubts,
   ) {}
 
-  /** `found` gets a server for each address of `peer`, or an error message. */
-  find(scope: Scope, peer: Peer, found: (upstream: Upstream | string) => void): void {
-    const { sys, answers, connections } = this;
-    if (parseAddress(peer.host) !== undefined) return found(new Upstream([peer]));
-    const [directive] = inherited(scope, 'resolver');
-    if (directive === undefined) return found(`no resolver defined to resolve ${peer.host}`);
-    this.doubts.resolved(directive);
-    const key = `${peer.host} ${peer.port}`;
-    const known = answers.get(key);
-    if (known !== undefined && sys.now() < known.until) return found(known.upstream);
-    const valid = directive.words.find((word) => word.startsWith('valid='))?.slice('valid='.length);
-    const validNs = spanOf(valid) ?? EMBEDDED_TTL_SECONDS * SECOND;
-    sys.fork(
-      function* (own) {
-        const name = yield* resolve(own, peer.host, directive.words.includes('ipv6=off') ? 'inet' : 'any');
-        if (name.ok) {
-          // Failures count for one request only.
-          const peers = name.addresses.map((address) => ({ ...peer, host: formatAddress(address), failsMax: 0 }));
-          answers.set(key, { upstream: new Upstream(peers), until: own.now() + validNs });
-        }
-        found(name.ok ? answers.get(key)!.upstream : `${peer.host} could not be resolved`);
-        connections.call();
-        return 0;
-      },
-      ['nginx'],
-      { background: true },
-    );
+  /** `found` gets `upstream` with a server for each address of such names, or an error message. */
+  find(scope: Scope, upstream: Upstream, found: (upstream: Upstream | string) => void): void {
+    const named = upstream.peers.filter(isNamed);
+    if (named.length === 0) return found(upstream);
+    const [resolver] = inherited(upstream.block ? [upstream.block, scope.at(-1)!] : scope, 'resolver');
+    if (resolver === undefined) return found(`no resolver defined to resolve ${named[0]!.host}`);
+    this.doubts.resolved(resolver);
+    const finish = (): void => {
+      const peers = upstream.peers.flatMap((peer) =>
+        isNamed(peer) ? (this.answers.get(keyOf(peer))?.peers ?? []) : peer,
+      );
+      found(peers.length > 0 ? new Upstream(peers) : `${named[0]!.host} could not be resolved`);
+    };
+    const due = named.filter((peer) => (this.answers.get(keyOf(peer))?.until ?? 0) <= this.sys.now());
+    if (due.length === 0) return finish();
+    this.sys.fork((own) => this.renew(own, resolver, due, finish), ['nginx'], { background: true });
   }
 
   /** The workers of a new configuration remember nothing. */
   forget(): void {
     this.answers.clear();
   }
+
+  private *renew(sys: Sys, resolver: Directive, due: readonly Peer[], finish: () => void): Operation<number> {
+    const { answers } = this;
+    const validNs = spanOf(resolver.words.find((word) => word.startsWith('valid='))?.slice('valid='.length));
+    for (const [key, { peers, until }] of answers) {
+      if (peers[0]?.lookup === 'variable' && until <= sys.now()) answers.delete(key);
+    }
+    for (const peer of due) {
+      const records = yield* recordsOf(sys, resolver, peer.host);
+      // A server with `resolve` keeps its addresses while the name server fails.
+      if (records === undefined) continue;
+      const peers = records.map(({ address }) => ({ ...peer, host: formatAddress(address) }));
+      const lastsNs = validNs ?? Math.min(...records.map(({ ttlSeconds }) => ttlSeconds)) * SECOND;
+      if (peers.length === 0) answers.delete(keyOf(peer));
+      else answers.set(keyOf(peer), { peers, until: sys.now() + lastsNs });
+    }
+    finish();
+    this.connections.call();
+    return 0;
+  }
+}
+
+/** Undefined if the name server has failed. The container's own servers stand in for any but Docker's. */
+function* recordsOf(sys: Sys, resolver: Directive, name: string): Operation<AddressRecord[] | undefined> {
+  if (!isDnsName(name)) return [];
+  const addresses =
+    ignoredOf(resolver).length > 0
+      ? readResolvConf(sys.files).servers
+      : [parseAddress(resolver.words[0]!.split(':')[0]!)!];
+  const servers = addresses.map((address) => ({ name: '', address }));
+  const records: AddressRecord[] = [];
+  for (const type of resolver.words.includes('ipv6=off') ? ['A'] : ['A', 'AAAA']) {
+    const asked = yield* askServers(sys, servers, { ...ASKING, name, type }, () => undefined);
+    if ('failure' in asked) return undefined;
+    const { rcode, answers } = asked.message;
+    if (rcode !== 'NOERROR') return rcode === 'NXDOMAIN' ? records : undefined;
+    records.push(...answers.flatMap((answer) => (answer.type === 'A' || answer.type === 'AAAA' ? answer : [])));
+  }
+  return records;
 }

@@ -1,4 +1,4 @@
-// The servers behind nginx. Their names are resolved once, when the configuration is loaded, as nginx does.
+// The servers behind nginx. Without `resolve`, their names are looked up once, when the configuration is loaded.
 
 import type { Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
@@ -17,13 +17,19 @@ export interface Peer {
   readonly isBackup: boolean;
   readonly failsMax: number;
   readonly failTimeoutNs: number;
+  /** Why its name is looked up while nginx runs. */
+  readonly lookup?: 'variable' | 'resolve';
   credit: number;
   fails: number;
   failedAt: SimTime;
 }
 
 export class Upstream {
-  constructor(readonly peers: readonly Peer[]) {}
+  /** `block` is its directive `upstream`. */
+  constructor(
+    readonly peers: readonly Peer[],
+    readonly block?: Directive,
+  ) {}
 
   /** Smooth weighted round robin over the peers that have not failed lately. A single peer is always tried. */
   next(now: SimTime, tried: ReadonlySet<Peer>): Peer | undefined {
@@ -41,7 +47,7 @@ export class Upstream {
 }
 
 /** `HOST[:PORT]` with the options of a `server` line. */
-export function peerOf([address = '', ...options]: readonly string[]): Peer {
+function peerOf([address = '', ...options]: readonly string[]): Peer {
   const [, host = '', port = '80'] = /^\[?([^]*?)\]?(?::(\d+))?$/.exec(address)!;
   const option = (name: string): string | undefined =>
     options.find((each) => each.startsWith(`${name}=`))?.split('=')[1];
@@ -52,11 +58,16 @@ export function peerOf([address = '', ...options]: readonly string[]): Peer {
     isBackup: options.includes('backup'),
     failsMax: Number(option('max_fails') ?? 1),
     failTimeoutNs: spanOf(option('fail_timeout')) ?? 10 * SECOND,
+    ...(options.includes('resolve') && { lookup: 'resolve' }),
     credit: 0,
     fails: 0,
     failedAt: 0,
   };
 }
+
+/** The server that a variable names. Its failures count for one request only. */
+export const upstreamOfVariable = (authority: string): Upstream =>
+  new Upstream([{ ...peerOf([authority]), failsMax: 0, lookup: 'variable' }]);
 
 const UNITS: Readonly<Record<string, number>> = { 'ms': 0.001, '': 1, 's': 1, 'm': 60, 'h': 3600, 'd': 86_400 };
 
@@ -77,7 +88,8 @@ export function* resolveUpstreams(
   configuration: readonly Directive[],
 ): Operation<ReadonlyMap<string, Upstream> | string> {
   const all = flattened(configuration);
-  const groups = new Map(named(all, 'upstream').map(({ words, block }) => [words[0] ?? '', named(block, 'server')]));
+  const blocks = new Map(named(all, 'upstream').map((each) => [each.words[0] ?? '', each]));
+  const groups = new Map(blocks.entries().map(([name, { block }]) => [name, named(block, 'server')]));
   for (const pass of all.filter(({ name }) => PASSES.includes(name))) {
     const [authority] = splitTarget(pass.words[0] ?? '');
     if (groups.has(authority) || pass.words[0]?.includes('$') === true) continue;
@@ -88,7 +100,7 @@ export function* resolveUpstreams(
     const peers: Peer[] = [];
     for (const { words, place } of servers.filter((server) => !server.words.includes('down'))) {
       const peer = peerOf(words);
-      const found = words.includes('resolve') ? undefined : yield* resolveAtStart(sys, peer.host);
+      const found = peer.lookup ? undefined : yield* resolveAtStart(sys, peer.host);
       // A lab cannot resolve internet names, so those fail each request and not the start.
       if (found?.ok === false && !/[.:]/.test(peer.host)) {
         return `host not found in upstream "${peer.host}" in ${place}`;
@@ -97,7 +109,7 @@ export function* resolveUpstreams(
         peers.push({ ...peer, host });
       }
     }
-    upstreams.set(name, new Upstream(peers));
+    upstreams.set(name, new Upstream(peers, blocks.get(name)));
   }
   return upstreams;
 }
