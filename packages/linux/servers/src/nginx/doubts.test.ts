@@ -9,6 +9,7 @@ const AROUND = `limit_req_zone $binary_remote_addr zone=all:1m rate=1r/s;
   upstream half { server 127.0.0.1:83; server 127.0.0.1:82; }
   upstream pool { server 127.0.0.1:82; server 127.0.0.1:81; keepalive 8; least_conn; }
   upstream sticky { ip_hash; server 127.0.0.1:82; server 127.0.0.1:81; }
+  upstream named { ip_hash; server app:82 resolve; }
   server { listen 81; return 500; } server { listen 82; return 200; }`;
 
 function doubtsOf(site: string, words: string): string[] {
@@ -47,6 +48,7 @@ it.each([
   [pass('half', 'proxy_next_upstream error http_503;'), []],
   [pass('pool', 'proxy_set_header Connection $mapped; proxy_send_timeout 5s;'), ['keepalive: delays']],
   [pass('sticky'), ['ip_hash: answers']],
+  [pass('named'), ['ip_hash: answers']],
   [pass('$name:82', 'set $name localhost; resolver 8.8.8.8;'), ['resolver: answers']],
   [pass('$name:82', 'set $name localhost; resolver 127.0.0.11 ipv6=off valid=5s;'), []],
   [pass('two', 'resolver 8.8.8.8;'), []],

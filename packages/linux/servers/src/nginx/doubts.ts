@@ -26,7 +26,7 @@ const NEVER = anyOf(
   // Protocols that the clients of an imitation do not speak, compression, and the use of memory and disks.
   'http[23].*|quic_.*|proxy_ssl_.*|brotli.*|gunzip|aio|directio|.*_size|.*_buffering|lingering_.*',
   'postpone_output|read_ahead|send_lowat|msie_.*|.*_keep_conn|(?:fastcgi|uwsgi)_intercept_errors',
-  'reset_timedout_connection|chunked_transfer_encoding|.*_socket_keepalive|resolver(?:_timeout)?',
+  'reset_timedout_connection|chunked_transfer_encoding|.*_socket_keepalive|resolver',
 );
 const ON_TROUBLE = anyOf('error_page|.*_next_upstream.*|(?:.*_)?send_timeout|(?:fastcgi|uwsgi)_.*_timeout');
 const ON_SILENCE = anyOf('keepalive_timeout|client_(?:header|body)_timeout');
@@ -76,11 +76,13 @@ export class DirectiveDoubts {
   }
 
   /** A request goes to this upstream. */
-  passed({ block: own, peers: { length: servers } }: Upstream): void {
+  passed({ block: own, peers }: Upstream): void {
+    // A name with `resolve` may have several addresses.
+    const isSingle = peers.length === 1 && peers[0]!.lookup === undefined;
     for (const setting of own?.block.flatMap(ignoredOf) ?? []) {
       if (setting === 'keepalive') this.report('setting-of-speed', setting);
       else if (setting.startsWith('server ')) this.report('setting-of-answers', setting);
-      else if (servers === 1 || /^(?:keepalive_|resolver)/.test(setting)) continue;
+      else if (isSingle || setting === 'resolver' || setting.startsWith('keepalive_')) continue;
       // Among idle servers it takes turns too.
       else if (setting === 'least_conn' && this.openCount() === 0) continue;
       else

@@ -23,6 +23,7 @@ const EFFECTIVE = anyOf(
   'proxy_set_header',
   'proxy_http_version',
   'proxy_(?:connect_|read_)?timeout',
+  'resolver_timeout',
 );
 /** Processes, logs, buffers and compression. What concerns TLS is reported once, with its `listen`. */
 const HARMLESS = anyOf(

@@ -15,6 +15,7 @@ function proxy(pass: string, resolver: string, inUpstream = '') {
   socket.bind(parseIpv4('127.0.0.11')!, DNS_PORT);
   socket.onReadable = () => {
     for (let datagram = socket.receive(); datagram !== undefined; datagram = socket.receive()) {
+      if (zone[0] === 'silence') continue;
       const query = decodeDns(datagram.payload);
       if (!query.ok) throw new Error('no question');
       const { name, type } = query.packet.questions[0]!;
@@ -91,3 +92,10 @@ test.each([
 });
 
 test('an upstream may have its own resolver', () => expect(proxy(RESOLVE, '', DOCKER).answerWith(B)).toBe('b'));
+
+test.each([
+  ['resolver_timeout 2s;', '502'],
+  ['', ''],
+])('with %j, a silent name server gives %j within 4 s', (timeout, answer) => {
+  expect(proxy(VARIABLE, DOCKER + timeout).answerWith('silence')).toBe(answer);
+});

@@ -16,15 +16,10 @@ interface AddressRecord {
   readonly ttlSeconds: number;
 }
 
-/** A question is repeated after 5 s, within the default `resolver_timeout` of 30 s. */
-const ASKING = {
-  recursive: true,
-  overTcp: false,
-  takesTruncated: false,
-  port: DNS_PORT,
-  timeoutNs: 5 * SECOND,
-  tries: 6,
-};
+const ASKING = { recursive: true, overTcp: false, takesTruncated: false, port: DNS_PORT };
+/** nginx repeats a question after this time, until its `resolver_timeout` is over. */
+const RESEND_NS = 5 * SECOND;
+const DEFAULT_TIMEOUT_NS = 30 * SECOND;
 
 const isNamed = ({ lookup, host }: Peer): boolean => lookup !== undefined && parseAddress(host) === undefined;
 const keyOf = ({ lookup, host, port, weight, isBackup }: Peer): string => [lookup, host, port, weight, isBackup].join();
@@ -42,7 +37,8 @@ export class Resolver {
   find(scope: Scope, upstream: Upstream, found: (upstream: Upstream | string) => void): void {
     const named = upstream.peers.filter(isNamed);
     if (named.length === 0) return found(upstream);
-    const [resolver] = inherited(upstream.block ? [upstream.block, scope.at(-1)!] : scope, 'resolver');
+    const blocks = upstream.block ? [upstream.block, scope.at(-1)!] : scope;
+    const [resolver] = inherited(blocks, 'resolver');
     if (resolver === undefined) return found(`no resolver defined to resolve ${named[0]!.host}`);
     this.doubts.resolved(resolver);
     const finish = (): void => {
@@ -53,7 +49,7 @@ export class Resolver {
     };
     const due = named.filter((peer) => (this.answers.get(keyOf(peer))?.until ?? 0) <= this.sys.now());
     if (due.length === 0) return finish();
-    this.sys.fork((own) => this.renew(own, resolver, due, finish), ['nginx'], { background: true });
+    this.sys.fork((own) => this.renew(own, blocks, due, finish), ['nginx'], { background: true });
   }
 
   /** The workers of a new configuration remember nothing. */
@@ -61,14 +57,16 @@ export class Resolver {
     this.answers.clear();
   }
 
-  private *renew(sys: Sys, resolver: Directive, due: readonly Peer[], finish: () => void): Operation<number> {
+  private *renew(sys: Sys, scope: Scope, due: readonly Peer[], finish: () => void): Operation<number> {
     const { answers } = this;
+    const resolver = inherited(scope, 'resolver')[0]!;
+    const patienceNs = spanOf(inherited(scope, 'resolver_timeout')[0]?.words[0]) ?? DEFAULT_TIMEOUT_NS;
     const validNs = spanOf(resolver.words.find((word) => word.startsWith('valid='))?.slice('valid='.length));
     for (const [key, { peers, until }] of answers) {
       if (peers[0]?.lookup === 'variable' && until <= sys.now()) answers.delete(key);
     }
     for (const peer of due) {
-      const records = yield* recordsOf(sys, resolver, peer.host);
+      const records = yield* recordsOf(sys, resolver, peer.host, patienceNs);
       // A server with `resolve` keeps its addresses while the name server fails.
       if (records === undefined) continue;
       const peers = records.map(({ address }) => ({ ...peer, host: formatAddress(address) }));
@@ -83,16 +81,22 @@ export class Resolver {
 }
 
 /** Undefined if the name server has failed. The container's own servers stand in for any but Docker's. */
-function* recordsOf(sys: Sys, resolver: Directive, name: string): Operation<AddressRecord[] | undefined> {
+function* recordsOf(
+  sys: Sys,
+  resolver: Directive,
+  name: string,
+  patienceNs: number,
+): Operation<AddressRecord[] | undefined> {
   if (!isDnsName(name)) return [];
   const addresses =
     ignoredOf(resolver).length > 0
       ? readResolvConf(sys.files).servers
       : [parseAddress(resolver.words[0]!.split(':')[0]!)!];
   const servers = addresses.map((address) => ({ name: '', address }));
+  const tries = { timeoutNs: Math.min(RESEND_NS, patienceNs), tries: Math.ceil(patienceNs / RESEND_NS) };
   const records: AddressRecord[] = [];
   for (const type of resolver.words.includes('ipv6=off') ? ['A'] : ['A', 'AAAA']) {
-    const asked = yield* askServers(sys, servers, { ...ASKING, name, type }, () => undefined);
+    const asked = yield* askServers(sys, servers, { ...ASKING, ...tries, name, type }, () => undefined);
     if ('failure' in asked) return undefined;
     const { rcode, answers } = asked.message;
     if (rcode !== 'NOERROR') return rcode === 'NXDOMAIN' ? records : undefined;
